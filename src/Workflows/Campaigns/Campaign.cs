@@ -99,7 +99,7 @@ public sealed record Campaign
 /// <summary>One procedure that the campaign opens, and for which subjects.</summary>
 /// <param name="Under">the place below which the subjects are searched; null: the organisation of the case itself</param>
 /// <param name="Data">the initial values of the sub-case's first form</param>
-public sealed record Opens(string Procedure, Scope For, string? Under, ImmutableSortedDictionary<string, Term> Data)
+public sealed record Opens(string Procedure, CampaignScope For, string? Under, ImmutableSortedDictionary<string, Term> Data)
 {
     /// <summary>The procedure, if it is defined inside the launching step; null: it is a separate procedure.</summary>
     public Definition? Drawn { get; init; }
@@ -109,9 +109,9 @@ public sealed record Opens(string Procedure, Scope For, string? Under, Immutable
 }
 
 /// <summary>For whom cases are opened.</summary>
-public abstract record Scope
+public abstract record CampaignScope
 {
-    private protected Scope() { }
+    private protected CampaignScope() { }
 
     /// <summary>The references that the scope's condition reads.</summary>
     public virtual IEnumerable<Reference> References => [];
@@ -121,21 +121,21 @@ public abstract record Scope
 }
 
 /// <summary>Organisations for which the condition over <c>organisation.*</c> holds.</summary>
-public sealed record OrganisationsIn(Condition Condition) : Scope
+public sealed record OrganisationsIn(Condition Condition) : CampaignScope
 {
     public override IEnumerable<Reference> References => Condition.References;
     public override Text? Subjects { get; } = new("tổ chức đảng", "organisations");
 }
 
 /// <summary>Members for whom the condition over <c>subject.*</c> holds.</summary>
-public sealed record MembersIn(Condition Condition) : Scope
+public sealed record MembersIn(Condition Condition) : CampaignScope
 {
     public override IEnumerable<Reference> References => Condition.References;
     public override Text? Subjects { get; } = new("đảng viên", "members");
 }
 
 /// <summary>The rows of a repeat, each of which names a member or an organisation.</summary>
-public sealed record RowsAt(string Path) : Scope;
+public sealed record RowsAt(string Path) : CampaignScope;
 
 /// <summary>The table in which a unit sees its own sub-cases.</summary>
 /// <param name="Save">the label of the button that completes the rows that were filled in</param>

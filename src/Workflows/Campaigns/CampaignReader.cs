@@ -62,7 +62,7 @@ internal static class CampaignReader
     }
 
     /// <summary>Reads for whom cases are opened: organisations, members, or rows of the case itself.</summary>
-    internal static Scope? Scope(Source scope)
+    internal static CampaignScope? Scope(Source scope)
     {
         if (scope.IsNothing || !scope.IsObject || Scopes.Count(name => !scope[name].IsNothing) != 1)
         {

@@ -5,9 +5,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a restricted procedure that does not say who has access. Whoever once had work in a case would keep access to it for ever.</summary>
 internal sealed class AccessNotDefined() : WarningCheck("without-circle")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (drawing.Definition is { Class: var @class, Circle: null } && @class.IsNeedToKnow())
+        if (graph.Definition is { Class: var @class, Circle: null } && @class.IsNeedToKnow())
             yield return Warning(
                 null,
                 "class",

@@ -5,16 +5,16 @@ namespace Procedures.Checks;
 /// <summary>Finds a meeting whose agenda is a shared sheet that no step uses. The agenda would always be empty.</summary>
 internal sealed class AgendaWithoutWork() : WarningCheck("agenda-without-work")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
         // without the published procedures we cannot know which steps use a sheet
-        if (drawing.Facts.Sheets.Count == 0)
+        if (graph.Facts.Sheets.Count == 0)
             yield break;
-        var sheets = drawing
+        var sheets = graph
             .Facts.Sheets.Select(sheet => sheet.Sheet.Sheet)
-            .Concat(drawing.Steps.Select(step => step.Together?.Sheet))
+            .Concat(graph.Steps.Select(step => step.Together?.Sheet))
             .ToHashSet();
-        foreach (var step in drawing.Steps.Where(step => step.Agenda is { } agenda && !sheets.Contains(agenda)))
+        foreach (var step in graph.Steps.Where(step => step.Agenda is { } agenda && !sheets.Contains(agenda)))
             yield return Warning(
                 step.Id,
                 "lines",

@@ -8,18 +8,18 @@ internal sealed class AssumedRule() : WarningCheck("assumed-rule")
 {
     internal override bool IsAboutOffice => true;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         UnknownRule
-            .RulesIn(drawing)
+            .RulesIn(graph)
             .Distinct()
-            .Select(use => (use.Node, use.Path, Value: drawing.Facts.Rule(use.Rule)))
+            .Select(use => (use.Node, use.Path, Value: graph.Facts.Rule(use.Rule)))
             .Where(use => use.Value?.State == Confidence.Assumed)
             .Select(use =>
                 Warning(
                     use.Node,
                     use.Path,
-                    $"{DescribePlace(drawing, use.Node).Vi} dùng giá trị giả định, chờ xác nhận: {use.Value!.Vi}.",
-                    $"{DescribePlace(drawing, use.Node).En} uses an assumed value, to be confirmed: {use.Value.En}."
+                    $"{DescribePlace(graph, use.Node).Vi} dùng giá trị giả định, chờ xác nhận: {use.Value!.Vi}.",
+                    $"{DescribePlace(graph, use.Node).En} uses an assumed value, to be confirmed: {use.Value.En}."
                 )
             );
 }

@@ -10,15 +10,15 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
-        if (drawing.Facts.Competence is not { } table)
+        var definition = graph.Definition;
+        if (graph.Facts.Competence is not { } table)
             yield break;
-        var parties = table.Parties(definition.Matter, drawing.Facts.Today);
+        var parties = table.Parties(definition.Matter, graph.Facts.Today);
         if (parties.IsEmpty)
         {
-            if (UsesCompetenceTable(drawing))
+            if (UsesCompetenceTable(graph))
                 yield return Error(
                     null,
                     "matter",
@@ -27,14 +27,14 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                 );
             yield break;
         }
-        foreach (var (node, use) in drawing.Uses)
+        foreach (var (node, use) in graph.Uses)
             if (use is BodyUse { Of: var body } && !HasPart(body))
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{DescribePlace(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
+                    $"{DescribePlace(node).Vi}: theo bảng thẩm quyền, {graph.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
                     $"{DescribePlace(node).En}: under the competence table, the "
-                        + $"{drawing.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level "
+                        + $"{graph.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level "
                         + $"cannot propose or decide in this procedure ({parties[0].Basis})."
                 );
             else if (
@@ -48,7 +48,7 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                     $"{DescribePlace(node).Vi} lấy tỷ lệ theo bảng thẩm quyền, nhưng tập thể biểu quyết không lấy theo bảng.",
                     $"{DescribePlace(node).En} takes its threshold from the competence table, but not its voting body."
                 );
-            else if (use is DecisionUse && !IsDecided(drawing, node.Id))
+            else if (use is DecisionUse && !IsDecided(graph, node.Id))
                 yield return Error(
                     node.Id,
                     use.Path,
@@ -66,19 +66,19 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
     }
 
     /// <summary>Checks whether a case would use the competence table to find a post, a body, a place or the issuer of a paper.</summary>
-    private static bool UsesCompetenceTable(Drawing drawing) =>
-        drawing.Uses.Any(use => use.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
-        || UnknownRoleOrPlace.PostsIn(drawing).Any(entry => entry.Who.Of is Places.Proposer or Places.Decider)
-        || drawing.Papers.Any(entry => entry.Paper.Issuer is Places.Proposer or Places.Decider);
+    private static bool UsesCompetenceTable(WorkflowGraph graph) =>
+        graph.Uses.Any(use => use.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
+        || UnknownRoleOrPlace.PostsIn(graph).Any(entry => entry.Who.Of is Places.Proposer or Places.Decider)
+        || graph.Papers.Any(entry => entry.Paper.Issuer is Places.Proposer or Places.Decider);
 
     /// <summary>Checks whether every path from the start to the paper passes a successful vote of the deciding body.</summary>
-    private static bool IsDecided(Drawing drawing, string paper)
+    private static bool IsDecided(WorkflowGraph graph, string paper)
     {
-        return !Reach.Search([drawing.Definition.First], NextWithoutDecision).Contains(paper);
+        return !Reach.Search([graph.Definition.First], NextWithoutDecision).Contains(paper);
 
         IEnumerable<string> NextWithoutDecision(string node) =>
-            drawing.Definition[node] is HumanStep { DecidesWith: { } outcome }
-                ? drawing.Next(node).Except(drawing.Definition.Map.From(node, outcome).Select(line => line.To))
-                : drawing.Next(node);
+            graph.Definition[node] is HumanStep { DecidesWith: { } outcome }
+                ? graph.Next(node).Except(graph.Definition.Map.From(node, outcome).Select(line => line.To))
+                : graph.Next(node);
     }
 }

@@ -9,17 +9,17 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class BranchEndsAndReturns() : WarningCheck("branch-ends-and-returns")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var map = drawing.Definition.Map;
-        var forks = drawing.Definition.Forks;
-        foreach (var fork in drawing.Definition.Nodes.Keys.Where(forks.Opens))
+        var map = graph.Definition.Map;
+        var forks = graph.Definition.Forks;
+        foreach (var fork in graph.Definition.Nodes.Keys.Where(forks.Opens))
         foreach (var branch in map.Onward(fork).Distinct())
         {
             var inside = forks.Within(fork, branch);
-            if (!inside.Any(node => drawing.Definition[node] is EndNode))
+            if (!inside.Any(node => graph.Definition[node] is EndNode))
                 continue;
-            foreach (var step in inside.Select(node => drawing.Definition[node]).OfType<HumanStep>())
+            foreach (var step in inside.Select(node => graph.Definition[node]).OfType<HumanStep>())
             foreach (
                 var outcome in step.Outcomes.Where(outcome =>
                     outcome.ReturnsTo.Any(to => to == fork || (!forks.IsInside(fork, to) && map.Leads(to, fork)))
@@ -28,9 +28,9 @@ internal sealed class BranchEndsAndReturns() : WarningCheck("branch-ends-and-ret
                 yield return Warning(
                     step.Id,
                     $"outcomes[{outcome.Id}].returnsTo",
-                    $"“{outcome.Label}” của bước “{step.Label}” trở lại trước chỗ tách nhánh “{drawing.Definition[fork].Label}”, trong khi nhánh này có thể tự kết thúc: hồ sơ có thể chạy hai đường chính.",
+                    $"“{outcome.Label}” của bước “{step.Label}” trở lại trước chỗ tách nhánh “{graph.Definition[fork].Label}”, trong khi nhánh này có thể tự kết thúc: hồ sơ có thể chạy hai đường chính.",
                     $"The outcome “{outcome.Label.En}” of “{step.Label.En}” returns to a step before the fork "
-                        + $"“{drawing.Definition[fork].Label.En}”, but this branch can also end separately. The "
+                        + $"“{graph.Definition[fork].Label.En}”, but this branch can also end separately. The "
                         + "case could run along two main paths at once."
                 );
         }

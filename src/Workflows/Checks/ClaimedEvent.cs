@@ -6,9 +6,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a paper whose fixed text says that something happened, whatever was entered.</summary>
 internal sealed class ClaimedEvent() : WarningCheck("claimed-event")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        from drawn in drawing.Papers
-        let text = TextOf(drawn.Paper, drawing.Facts)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        from drawn in graph.Papers
+        let text = TextOf(drawn.Paper, graph.Facts)
         from claim in text.Claims.Distinct()
         select Warning(
             drawn.Node,

@@ -6,15 +6,15 @@ namespace Procedures.Checks;
 /// <summary>Finds an opening whose last day for entry is before its opening day. Its cases would end before anybody sees them.</summary>
 internal sealed class ClosesBeforeOpening() : ErrorCheck("closes-before-opening")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (drawing.Facts is not { Rules: not null, Today: { } today })
+        if (graph.Facts is not { Rules: not null, Today: { } today })
             yield break;
-        foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())
+        foreach (var (index, opening) in graph.Definition.Start.Openings.Index())
         {
-            var values = new SampleValues(drawing.Facts, today, null, null);
-            values = new(drawing.Facts, today, opening.Every?.On(today, values), null);
-            values = new(drawing.Facts, today, values.Period, opening.Planned?.Evaluate(values).Day);
+            var values = new SampleValues(graph.Facts, today, null, null);
+            values = new(graph.Facts, today, opening.Every?.On(today, values), null);
+            values = new(graph.Facts, today, values.Period, opening.Planned?.Evaluate(values).Day);
             if (opening.Closes?.Evaluate(values).Day is { } closes && opening.On.Evaluate(values).Day is { } on && closes < on)
                 yield return Error(
                     null,

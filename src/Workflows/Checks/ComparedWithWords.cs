@@ -9,9 +9,9 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var mention in drawing.Mentions.Where(mention => mention.Condition is not null))
+        foreach (var mention in graph.Mentions.Where(mention => mention.Condition is not null))
         foreach (var (comparison, rows) in mention.Condition!.Comparisons(mention.Rows))
         {
             if (
@@ -24,26 +24,26 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                 || WordsIn(fixedWords) is not { IsEmpty: false } words
             )
                 continue;
-            if (OutcomesOf(drawing.Definition, mention.Node, path) is { } outcomes)
+            if (OutcomesOf(graph.Definition, mention.Node, path) is { } outcomes)
             {
                 foreach (var word in words.Where(word => !outcomes.Contains(word)))
                     yield return Error(
                         mention.Node,
                         mention.Path,
-                        $"{DescribePlace(drawing, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
-                        $"{DescribePlace(drawing, mention.Node).En}: the condition refers to the outcome “{word}”, which "
+                        $"{DescribePlace(graph, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
+                        $"{DescribePlace(graph, mention.Node).En}: the condition refers to the outcome “{word}”, which "
                             + "does not exist."
                     );
                 continue;
             }
-            if (NamedField.Find(drawing.Definition, mention, path, rows) is not { OptionsFrom: null } field)
+            if (NamedField.Find(graph.Definition, mention, path, rows) is not { OptionsFrom: null } field)
                 continue;
             if (field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false })
                 yield return Warning(
                     mention.Node,
                     mention.Path,
-                    $"{DescribePlace(drawing, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
-                    $"{DescribePlace(drawing, mention.Node).En}: “{field.Label.En}” is a free-text field, so the "
+                    $"{DescribePlace(graph, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
+                    $"{DescribePlace(graph, mention.Node).En}: “{field.Label.En}” is a free-text field, so the "
                         + $"condition is met only if the user types exactly “{words[0]}”. Change it to a "
                         + "single-choice field."
                 );
@@ -52,8 +52,8 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                     yield return Error(
                         mention.Node,
                         mention.Path,
-                        $"{DescribePlace(drawing, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.",
-                        $"{DescribePlace(drawing, mention.Node).En}: “{field.Label.En}” has no option “{word}”."
+                        $"{DescribePlace(graph, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.",
+                        $"{DescribePlace(graph, mention.Node).En}: “{field.Label.En}” has no option “{word}”."
                     );
         }
     }

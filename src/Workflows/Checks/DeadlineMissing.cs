@@ -6,13 +6,13 @@ namespace Procedures.Checks;
 /// <summary>Finds a step that has no deadline of its own and is in no span. It may take for ever, and nobody gets a reminder.</summary>
 internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
             .Steps.Where(step =>
                 step is { Deadline: null, Campaign.Until: null } or { Deadline: null, Campaign: null }
-                && !OpensCase(drawing.Definition, step)
-                && drawing.Reachable.Contains(step.Id)
-                && !drawing.Definition.Spans.Any(span => !span.Watch && Covers(drawing, span, step.Id))
+                && !OpensCase(graph.Definition, step)
+                && graph.Reachable.Contains(step.Id)
+                && !graph.Definition.Spans.Any(span => !span.Watch && Covers(graph, span, step.Id))
             )
             .Select(step =>
                 Warning(
@@ -31,11 +31,11 @@ internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
             || definition.Lines.Any(line => line.From == definition.First && line.To == step.Id)
         );
 
-    private static bool Covers(Drawing drawing, Span span, string step) =>
-        (span.StartsAt is null || ComesOnlyAfter(drawing, step, span.StartsAt))
-        && (span.Until.IsEmpty || span.Until.Any(until => until == step || drawing.CanReach(step, until)));
+    private static bool Covers(WorkflowGraph graph, Span span, string step) =>
+        (span.StartsAt is null || ComesOnlyAfter(graph, step, span.StartsAt))
+        && (span.Until.IsEmpty || span.Until.Any(until => until == step || graph.CanReach(step, until)));
 
     /// <summary>A case can be sent back to a step before the span, but it first passes that step without a deadline.</summary>
-    private static bool ComesOnlyAfter(Drawing drawing, string step, string start) =>
-        drawing.CanReach(start, step) && !drawing.Order.From(step).Contains(start);
+    private static bool ComesOnlyAfter(WorkflowGraph graph, string step, string start) =>
+        graph.CanReach(start, step) && !graph.Order.From(step).Contains(start);
 }

@@ -11,18 +11,18 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-shorter-than-reminder")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
             if (
                 step.Deadline is not { Plan.Designed: { } schedule } deadline
-                || ShortestOf(drawing, deadline) is not { } allowed
+                || ShortestOf(graph, deadline) is not { } allowed
             )
                 continue;
             var early = schedule
-                .Rungs.Where(rung => rung.Offset < 0)
-                .Select(rung => new Duration(-rung.Offset, rung.Unit))
+                .Rungs.Where(reminder => reminder.Offset < 0)
+                .Select(reminder => new Duration(-reminder.Offset, reminder.Unit))
                 .Where(before => WorkingDays.Count(before) >= WorkingDays.Count(allowed))
                 .MinBy(WorkingDays.Count);
             if (early is null)
@@ -37,8 +37,8 @@ internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-sho
         }
     }
 
-    private static Duration? ShortestOf(Drawing drawing, StepDeadline deadline) =>
+    private static Duration? ShortestOf(WorkflowGraph graph, StepDeadline deadline) =>
         deadline.Lasts.IsEmpty
-            ? (drawing.Facts.Rule(deadline.Rule)?.Content as DurationRule)?.Duration
+            ? (graph.Facts.Rule(deadline.Rule)?.Content as DurationRule)?.Duration
             : deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Count);
 }

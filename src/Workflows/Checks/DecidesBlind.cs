@@ -6,9 +6,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a step at which somebody must decide or answer, but the page shows no facts.</summary>
 internal sealed class DecidesBlind() : WarningCheck("decides-blind")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var step in drawing.Steps.Where(step => drawing.Reachable.Contains(step.Id)))
+        foreach (var step in graph.Steps.Where(step => graph.Reachable.Contains(step.Id)))
         {
             if (step.FormWithoutQuestion is { } form && !ShowsFacts(form))
                 yield return Warning(
@@ -21,8 +21,8 @@ internal sealed class DecidesBlind() : WarningCheck("decides-blind")
             if (
                 step.NeedsFacts
                 && !ShowsFacts(step.Fields)
-                && !FollowsAForm(step, drawing)
-                && !FollowsAnInterrupt(step, drawing)
+                && !FollowsAForm(step, graph)
+                && !FollowsAnInterrupt(step, graph)
             )
                 yield return Warning(
                     step.Id,
@@ -37,14 +37,14 @@ internal sealed class DecidesBlind() : WarningCheck("decides-blind")
         fields.Any(field => field is { ReadOnly: true, Prefill: not null });
 
     /// <summary>A step after an interrupt has facts to show: the interrupt's reason and the history of the case.</summary>
-    private static bool FollowsAnInterrupt(HumanStep step, Drawing drawing) =>
-        drawing.Definition.Interrupts.Any(interrupt => interrupt.GoTo == step.Id);
+    private static bool FollowsAnInterrupt(HumanStep step, WorkflowGraph graph) =>
+        graph.Definition.Interrupts.Any(interrupt => interrupt.GoTo == step.Id);
 
-    private static bool FollowsAForm(HumanStep step, Drawing drawing) =>
-        drawing.Steps.Any(earlier =>
+    private static bool FollowsAForm(HumanStep step, WorkflowGraph graph) =>
+        graph.Steps.Any(earlier =>
             earlier.Id != step.Id
             && (!earlier.Class.IsNeedToKnow() || earlier.SecretUntil is not null || step.Class.IsNeedToKnow())
-            && drawing.CanReach(earlier.Id, step.Id)
+            && graph.CanReach(earlier.Id, step.Id)
             && (earlier.Campaign is not null || earlier.Fields.Any(field => !field.Private))
         );
 }

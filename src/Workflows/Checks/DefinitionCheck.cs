@@ -20,7 +20,7 @@ public abstract class DefinitionCheck
     internal virtual bool IsAboutOffice => false;
 
     /// <summary>Returns all problems of this kind. Never throws for a definition that could be read, however broken it is.</summary>
-    public abstract IEnumerable<DefinitionProblem> Find(Drawing drawing);
+    public abstract IEnumerable<DefinitionProblem> Find(WorkflowGraph graph);
 
     // A path names the items of a list by their id, "outcomes[back].returnsTo", or by their number, "who[#0].role"; see JsonPaths.
     private protected DefinitionProblem Error(string? node, string path, string vi, string en) =>
@@ -38,8 +38,8 @@ public abstract class DefinitionCheck
         };
 
     /// <summary>Names the location of a problem, for the start of a sentence: "Bước “Thẩm định”".</summary>
-    private protected static Text DescribePlace(Drawing drawing, string? node) =>
-        node is not null && drawing.Definition.Nodes.TryGetValue(node, out var found)
+    private protected static Text DescribePlace(WorkflowGraph graph, string? node) =>
+        node is not null && graph.Definition.Nodes.TryGetValue(node, out var found)
             ? DescribePlace(found)
             : new("Phần chung", "The procedure");
 

@@ -98,11 +98,11 @@ public static class DefinitionChecks
     {
         if (Elsa2.Wrote(document))
             return [new("", Elsa2.Sentence, Severity.Error) { Check = new Unreadable().Id }];
-        var drawing = new Drawing(document, facts);
+        var graph = new WorkflowGraph(document, facts);
         var paths = new JsonPaths(document);
         // Other checks expand named terms (expressions), so they run only if no term is circular or too large.
-        DefinitionProblem[] endless = [.. new EndlessTerm().Find(drawing)];
-        var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(drawing));
+        DefinitionProblem[] endless = [.. new EndlessTerm().Find(graph)];
+        var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(graph));
         return
         [
             .. problems

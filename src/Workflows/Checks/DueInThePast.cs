@@ -7,14 +7,14 @@ namespace Procedures.Checks;
 /// <summary>A deadline on or before a date whose field refuses the future. The step is due or late when it opens.</summary>
 internal sealed class DueInThePast() : WarningCheck("due-in-the-past")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
-            if (step.Deadline is null || LatestDay(step.Deadline, drawing.Facts) is not PathTerm day)
+            if (step.Deadline is null || LatestDay(step.Deadline, graph.Facts) is not PathTerm day)
                 continue;
             var mention = new Mention(step.Id, "deadline", [], step.Fields);
-            var field = NamedField.Find(drawing.Definition, mention, day.Path, []);
+            var field = NamedField.Find(graph.Definition, mention, day.Path, []);
             if (field is { Type: FieldType.Date, Future: false, ReadOnly: false })
                 yield return Warning(
                     step.Id,

@@ -9,9 +9,9 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class DuplicateIds() : ErrorCheck("duplicate-ids")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         return
         [
             .. Duplicates(null, "dossier", definition.Dossier.Select(line => line.Code)),
@@ -22,7 +22,7 @@ internal sealed class DuplicateIds() : ErrorCheck("duplicate-ids")
                 "interrupts",
                 definition.Nodes.Keys.Concat(definition.Interrupts.Select(interrupt => interrupt.Id).Distinct())
             ),
-            .. drawing.Steps.SelectMany(step =>
+            .. graph.Steps.SelectMany(step =>
                 (IEnumerable<DefinitionProblem>)
                     [
                         .. Duplicates(step.Id, "outcomes", step.Outcomes.Select(outcome => outcome.Id)),

@@ -6,9 +6,9 @@ namespace Procedures.Checks;
 /// <summary>Finds an email without recipients, subject or text, and a suggestion or alert without recipients.</summary>
 internal sealed class EmptyMail() : ErrorCheck("empty-mail")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var (node, mail) in drawing.Mails)
+        foreach (var (node, mail) in graph.Mails)
         {
             if (mail.To.IsEmpty)
                 yield return Error(
@@ -32,7 +32,7 @@ internal sealed class EmptyMail() : ErrorCheck("empty-mail")
                     $"{DescribePlace(node).En}: the email has no message."
                 );
         }
-        foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())
+        foreach (var (index, opening) in graph.Definition.Start.Openings.Index())
         {
             if (opening.Suggest is { To.IsEmpty: true })
                 yield return Error(

@@ -9,41 +9,41 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
         var reachableCache = new Dictionary<string, IReadOnlySet<string>>();
-        foreach (var (node, path, words) in TextsOf(drawing))
+        foreach (var (node, path, words) in TextsOf(graph))
         foreach (
             var name in words is null
                 ? []
                 : Merge.References(words).Where(reference => !reference.IsRule).Select(reference => reference.Name)
         )
-            if (SkippableStep(drawing, node.Id, name, reachableCache) is { } step)
+            if (SkippableStep(graph, node.Id, name, reachableCache) is { } step)
                 yield return Warning(
                     node.Id,
                     path,
-                    $"{DescribePlace(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
-                    $"{DescribePlace(node).En}: “{Label(drawing.Definition, name).En}” will be blank in the email if the "
+                    $"{DescribePlace(node).Vi}: “{Label(graph.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
+                    $"{DescribePlace(node).En}: “{Label(graph.Definition, name).En}” will be blank in the email if the "
                         + $"case skips “{step.En}” or no value is entered there."
                 );
         foreach (
-            var problem in drawing.Schedules.SelectMany(schedule =>
-                FieldsOfUnfinishedStep(drawing.Definition, schedule)
+            var problem in graph.Schedules.SelectMany(schedule =>
+                FieldsOfUnfinishedStep(graph.Definition, schedule)
             )
         )
             yield return problem;
     }
 
-    private static IEnumerable<(Node Node, string Path, Text? Words)> TextsOf(Drawing drawing)
+    private static IEnumerable<(Node Node, string Path, Text? Words)> TextsOf(WorkflowGraph graph)
     {
-        foreach (var (node, mail) in drawing.Mails)
+        foreach (var (node, mail) in graph.Mails)
         {
             yield return (node, $"{mail.Path}.subject", mail.Subject);
             yield return (node, $"{mail.Path}.text", mail.Words);
         }
-        foreach (var schedule in drawing.Schedules.Where(schedule => schedule.Node is not null))
+        foreach (var schedule in graph.Schedules.Where(schedule => schedule.Node is not null))
         foreach (var (path, note) in schedule.Notes)
-            yield return (drawing.Definition[schedule.Node!], path, note);
+            yield return (graph.Definition[schedule.Node!], path, note);
     }
 
     /// <summary>A reminder is sent while the form of its step is still open.</summary>
@@ -61,15 +61,15 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
 
     /// <summary>Names the step that may leave the value empty. Returns null if the value is always set, or if no step fills it.</summary>
     private static Text? SkippableStep(
-        Drawing drawing,
+        WorkflowGraph graph,
         string node,
         string path,
         Dictionary<string, IReadOnlySet<string>> reachableCache
     ) =>
-        Sources(drawing.Definition, Terms(drawing.Definition, path, []))
-            .FirstOrDefault(sources => CanBeSkipped(drawing, node, sources, reachableCache))
+        Sources(graph.Definition, Terms(graph.Definition, path, []))
+            .FirstOrDefault(sources => CanBeSkipped(graph, node, sources, reachableCache))
             is { IsDefaultOrEmpty: false } missed
-            ? drawing.Definition[missed[0].Step].Label
+            ? graph.Definition[missed[0].Step].Label
             : null;
 
     /// <summary>A field, or a result that a step computes. If <c>Field</c> is null, the value exists whenever the step is done.</summary>
@@ -138,7 +138,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
     }
 
     private static bool CanBeSkipped(
-        Drawing drawing,
+        WorkflowGraph graph,
         string node,
         ImmutableArray<ValueSource> sources,
         Dictionary<string, IReadOnlySet<string>> reachableCache
@@ -151,9 +151,9 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
             sources.Select(source => $"{source.Step}.{source.Field?.Id}").Order(StringComparer.Ordinal)
         );
         if (!reachableCache.TryGetValue(key, out var reachableUnfilled))
-            reachableCache[key] = reachableUnfilled = NodesReachableBefore.Compute(drawing, (step, outcome) =>
+            reachableCache[key] = reachableUnfilled = NodesReachableBefore.Compute(graph, (step, outcome) =>
                 sources.Any(source =>
-                    source.Step == step && Fills(drawing.Definition.Step(step), source.Field, outcome)
+                    source.Step == step && Fills(graph.Definition.Step(step), source.Field, outcome)
                 )
             );
         return reachableUnfilled.Contains(node);

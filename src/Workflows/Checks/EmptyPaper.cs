@@ -7,8 +7,8 @@ namespace Procedures.Checks;
 /// <summary>Finds a paper that would be empty: it has no template, so it prints the form of its step, and that form asks for no content.</summary>
 internal sealed class EmptyPaper() : WarningCheck("empty-paper")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
             .Steps.Where(IssuesEmptyPaper)
             .Select(step =>
                 Warning(

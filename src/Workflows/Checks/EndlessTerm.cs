@@ -11,9 +11,9 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
     /// <summary>How many terms one value may need. A term that is named twice counts twice.</summary>
     private const int MaxTerms = 10_000;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         var dependencies = definition.Terms.ToDictionary(
             pair => pair.Key,
             pair => definition.TermsNamedBy(pair.Value).ToArray()

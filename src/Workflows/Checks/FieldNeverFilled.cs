@@ -6,12 +6,12 @@ namespace Procedures.Checks;
 /// <summary>A field that nobody can fill in: read-only without a value to show, a choice without options, a repeat without columns.</summary>
 internal sealed class FieldNeverFilled() : ErrorCheck("field-never-filled")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         [
-            .. drawing.Steps.SelectMany(step =>
+            .. graph.Steps.SelectMany(step =>
                 UnfillableFields("fields", step.Fields).Select(found => Problem(step.Id, found.Path, found.Field))
             ),
-            .. drawing
+            .. graph
                 .Definition.Interrupts.Index()
                 .SelectMany(indexed =>
                     UnfillableFields($"interrupts[#{indexed.Index}].fields", indexed.Item.Fields)

@@ -6,12 +6,12 @@ namespace Procedures.Checks;
 /// <summary>A step for another system lacks its connection, a value, or the deadline for the answer.</summary>
 internal sealed class IncompleteSending() : ErrorCheck("incomplete-sending")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Definition.Nodes.Values.SelectMany(node =>
-            node is ISendingStep step ? Find(drawing, node, step.Sending) : []
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph.Definition.Nodes.Values.SelectMany(node =>
+            node is ISendingStep step ? Find(graph, node, step.Sending) : []
         );
 
-    private IEnumerable<DefinitionProblem> Find(Drawing drawing, Node node, Sending sending)
+    private IEnumerable<DefinitionProblem> Find(WorkflowGraph graph, Node node, Sending sending)
     {
         var at = DescribePlace(node);
         if (!Sending.IsConnectionId(sending.Connection))
@@ -21,7 +21,7 @@ internal sealed class IncompleteSending() : ErrorCheck("incomplete-sending")
                 $"{at.Vi}: chưa chọn hệ thống nhận trong danh sách.",
                 $"{at.En}: choose a receiving system from the list."
             );
-        else if (drawing.Facts.Connections?.Contains(sending.Connection) == false)
+        else if (graph.Facts.Connections?.Contains(sending.Connection) == false)
             yield return Warning(
                 node.Id,
                 "connection",
@@ -55,7 +55,7 @@ internal sealed class IncompleteSending() : ErrorCheck("incomplete-sending")
                 $"{at.Vi}: chưa có thời hạn chờ trả lời.",
                 $"{at.En}: set a deadline for the answer."
             );
-        if (node is HumanStep { AsksSystem: true } && !drawing.Definition.Map.From(node.Id, HumanStep.Overdue).IsEmpty)
+        if (node is HumanStep { AsksSystem: true } && !graph.Definition.Map.From(node.Id, HumanStep.Overdue).IsEmpty)
             yield return Error(
                 node.Id,
                 "deadline",

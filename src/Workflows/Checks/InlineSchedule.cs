@@ -8,7 +8,7 @@ namespace Procedures.Checks;
 /// <summary>The reminder rows that a step or a span holds itself, with their place in the file.</summary>
 /// <param name="Node">null for a span</param>
 /// <param name="Name">names the step or span, for the start of a sentence</param>
-internal sealed record InlineSchedule(string? Node, string Path, Text Name, ImmutableArray<LadderRung> Rows)
+internal sealed record InlineSchedule(string? Node, string Path, Text Name, ImmutableArray<ScheduledReminder> Rows)
 {
     /// <summary>Whether its reminders are about restricted work.</summary>
     public bool IsRestricted { get; private init; }

@@ -6,14 +6,14 @@ namespace Procedures.Checks;
 /// <summary>Finds a join that needs a token on every line although a branch before it can go elsewhere. The case would wait for ever.</summary>
 internal sealed class JoinOfDyingBranch() : ErrorCheck("join-of-dying-branch")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var lines = drawing.Definition.Lines.Where(line => line.Port != HumanStep.Overdue).ToLookup(line => line.To);
+        var lines = graph.Definition.Lines.Where(line => line.Port != HumanStep.Overdue).ToLookup(line => line.To);
         foreach (
-            var join in drawing.Definition.Nodes.Values.OfType<FlowJoin>().Where(join => join.Mode == JoinMode.WaitAll)
+            var join in graph.Definition.Nodes.Values.OfType<FlowJoin>().Where(join => join.Mode == JoinMode.WaitAll)
         )
         foreach (var line in lines[join.Id])
-            if (FindExit(drawing, line, lines) is { } exitNode)
+            if (FindExit(graph, line, lines) is { } exitNode)
                 yield return Error(
                     join.Id,
                     "mode",
@@ -24,9 +24,9 @@ internal sealed class JoinOfDyingBranch() : ErrorCheck("join-of-dying-branch")
     }
 
     /// <summary>Searches back from the line to the fork. Returns the first node from which a token can miss the line.</summary>
-    private static Node? FindExit(Drawing drawing, Line line, ILookup<string, Line> lines)
+    private static Node? FindExit(WorkflowGraph graph, Line line, ILookup<string, Line> lines)
     {
-        var nodes = drawing.Definition.Nodes;
+        var nodes = graph.Definition.Nodes;
         var seen = new HashSet<string>();
         var open = new Stack<string>([line.From]);
         while (open.TryPop(out var id))
@@ -35,7 +35,7 @@ internal sealed class JoinOfDyingBranch() : ErrorCheck("join-of-dying-branch")
                 continue;
             var exits = node
                 .Ports.Where(port => port != HumanStep.Overdue)
-                .SelectMany(port => drawing.Definition.Map.From(id, port))
+                .SelectMany(port => graph.Definition.Map.From(id, port))
                 .Concat(
                     node is HumanStep step
                         ? step.Outcomes.SelectMany(outcome =>
@@ -43,7 +43,7 @@ internal sealed class JoinOfDyingBranch() : ErrorCheck("join-of-dying-branch")
                         )
                         : []
                 );
-            if (exits.Any(exit => exit != line && exit.To != line.From && !drawing.CanReach(exit.To, line.From)))
+            if (exits.Any(exit => exit != line && exit.To != line.From && !graph.CanReach(exit.To, line.From)))
                 return node;
             foreach (var before in lines[id])
                 open.Push(before.From);

@@ -5,12 +5,12 @@ namespace Procedures.Checks;
 /// <summary>Finds a loop without an exit. A case that enters it repeats it for ever.</summary>
 internal sealed class LoopWithoutExit() : ErrorCheck("loop-without-exit")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var ending = NoPathToAnEnd.NodesThatCanEnd(drawing);
-        return drawing
+        var ending = NoPathToAnEnd.NodesThatCanEnd(graph);
+        return graph
             .Definition.Nodes.Values.Where(node =>
-                drawing.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && drawing.CanReach(node.Id, node.Id)
+                graph.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && graph.CanReach(node.Id, node.Id)
             )
             .Select(node =>
                 Error(

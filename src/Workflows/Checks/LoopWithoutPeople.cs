@@ -6,12 +6,12 @@ namespace Procedures.Checks;
 /// <summary>Finds a loop without a human step. It would run for ever.</summary>
 internal sealed class LoopWithoutPeople() : ErrorCheck("loop-without-people")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var automaticNodes = drawing
+        var automaticNodes = graph
             .Definition.Nodes.Values.Where(node => node is not HumanStep)
             .ToDictionary(node => node.Id);
-        var next = drawing
+        var next = graph
             .Definition.Lines.Where(line =>
                 automaticNodes.ContainsKey(line.From) && automaticNodes.ContainsKey(line.To)
             )

@@ -7,9 +7,9 @@ namespace Procedures.Checks;
 /// <summary>Ids of steps and outcomes must be kebab-case, and ids of fields camelCase, because paths and URLs contain them.</summary>
 internal sealed partial class MalformedIds() : ErrorCheck("ids-in-form")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         [
-            .. drawing
+            .. graph
                 .Definition.Nodes.Keys.Where(id => !Kebab().IsMatch(id))
                 .Select(id =>
                     Error(
@@ -19,7 +19,7 @@ internal sealed partial class MalformedIds() : ErrorCheck("ids-in-form")
                         $"The step id “{id}” must be ASCII kebab-case."
                     )
                 ),
-            .. drawing.Steps.SelectMany(step =>
+            .. graph.Steps.SelectMany(step =>
                 step.Outcomes.Where(outcome => !Kebab().IsMatch(outcome.Id))
                     .Select(outcome =>
                         Error(
@@ -30,7 +30,7 @@ internal sealed partial class MalformedIds() : ErrorCheck("ids-in-form")
                         )
                     )
             ),
-            .. drawing.Steps.SelectMany(step =>
+            .. graph.Steps.SelectMany(step =>
                 InvalidFieldIds("fields", step.Fields)
                     .Select(field =>
                         Error(

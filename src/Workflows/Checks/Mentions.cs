@@ -26,22 +26,22 @@ internal sealed record Mention(
 /// <summary>Finds every place where a definition reads data of the case.</summary>
 internal static class Mentions
 {
-    public static IEnumerable<Mention> All(Drawing drawing) =>
+    public static IEnumerable<Mention> All(WorkflowGraph graph) =>
         [
-            .. ListInSettings(drawing.Definition),
-            .. drawing.Schedules.SelectMany(schedule => schedule.Mentions),
-            .. ListInInterrupts(drawing.Definition),
-            .. drawing
+            .. ListInSettings(graph.Definition),
+            .. graph.Schedules.SelectMany(schedule => schedule.Mentions),
+            .. ListInInterrupts(graph.Definition),
+            .. graph
                 .UsesOf<RuleUse>()
                 .Select(use => new Mention(
                     use.Node.Id,
                     use.Use.Path,
-                    [.. drawing.Facts.Rule(use.Use.Id)?.Content.References ?? []],
+                    [.. graph.Facts.Rule(use.Use.Id)?.Content.References ?? []],
                     use.Node is HumanStep step ? step.Fields : []
                 ))
                 .Where(mention => !mention.References.IsEmpty),
-            .. drawing.Definition.Nodes.Values.SelectMany(ListInNode),
-            .. drawing.Uses.SelectMany(use => ListInUse(use.Node.Id, use.Use)),
+            .. graph.Definition.Nodes.Values.SelectMany(ListInNode),
+            .. graph.Uses.SelectMany(use => ListInUse(use.Node.Id, use.Use)),
         ];
 
     /// <summary>Returns what the definition itself reads, without what its rules and reminders read.</summary>
@@ -101,7 +101,7 @@ internal static class Mentions
         }
     }
 
-    private static IEnumerable<Mention> ListInAccessPolicy(Circle circle) =>
+    private static IEnumerable<Mention> ListInAccessPolicy(AccessPolicy circle) =>
         circle
             .Never.Select(person => ("circle.never", person))
             .Concat(circle.Knows.SelectMany(known => known.Value).Select(person => ("circle.knows", person)))
@@ -245,7 +245,7 @@ internal static class Mentions
     private static IEnumerable<Mention> ListInUse(string node, Use use) =>
         use switch
         {
-            LookUse read => [new Mention(node, read.Path, read.References, read.Beside) { Condition = read.Asks }],
+            ReferenceUse read => [new Mention(node, read.Path, read.References, read.Beside) { Condition = read.Asks }],
             PostsUse posts => Posts(node, posts.Path, posts.Who)
                 .Select(mention => posts.Each is { } rows ? InRow(mention, rows) : mention),
             _ => [],

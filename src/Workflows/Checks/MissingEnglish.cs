@@ -6,9 +6,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a text without an English translation. The Vietnamese text is shown instead.</summary>
 internal sealed class MissingEnglish() : WarningCheck("missing-english")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var (node, path, text) in TextsOf(drawing))
+        foreach (var (node, path, text) in TextsOf(graph))
             if (text is not null && string.IsNullOrWhiteSpace(text.English))
                 yield return Warning(
                     node,
@@ -18,9 +18,9 @@ internal sealed class MissingEnglish() : WarningCheck("missing-english")
                 );
     }
 
-    private static IEnumerable<(string? Node, string Path, Text? Text)> TextsOf(Drawing drawing)
+    private static IEnumerable<(string? Node, string Path, Text? Text)> TextsOf(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         yield return (null, "en.name", definition.Name);
         foreach (var (index, opening) in definition.Start.Openings.Index())
             yield return (null, $"start.openings[#{index}].suggest.en", opening.Suggest?.Words);
@@ -36,7 +36,7 @@ internal sealed class MissingEnglish() : WarningCheck("missing-english")
         foreach (var node in definition.Nodes.Values)
         foreach (var text in node.Texts)
             yield return (node.Id, text.Path, text.Words);
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         foreach (var (path, text) in TextsOf(step).Concat(TextsOf("fields", step.Fields)))
             yield return (step.Id, path, text);
     }

@@ -5,9 +5,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a node at which parallel paths meet without a join. It would run once for each path, and not wait for the others.</summary>
 internal sealed class MissingJoin() : ErrorCheck("missing-join")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        from id in drawing.Parallels.SelectMany(paths => paths.Meetings).Distinct()
-        let label = drawing.Definition[id].Label
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        from id in graph.Parallels.SelectMany(paths => paths.Meetings).Distinct()
+        let label = graph.Definition[id].Label
         select Error(
             id,
             "",

@@ -6,11 +6,11 @@ namespace Procedures.Checks;
 /// <summary>Finds a schedule that reminds no leader. Restricted work is exempt, because leaders may not know it.</summary>
 internal sealed class NoLeaderReminded() : WarningCheck("no-leader-reminded")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        from schedule in drawing.Schedules
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        from schedule in graph.Schedules
         where schedule is { CanBeLate: true, IsRestricted: false }
-        where schedule.Recipients.All(recipient => recipient.To != LadderRung.Head)
-        where !schedule.Posts.Any(post => drawing.Facts.Known.Roles.Leading.Contains(post.Who.Role!))
+        where schedule.Recipients.All(recipient => recipient.To != ScheduledReminder.Head)
+        where !schedule.Posts.Any(post => graph.Facts.Known.Roles.Leading.Contains(post.Who.Role!))
         select Warning(
             schedule.Node,
             schedule.Path,

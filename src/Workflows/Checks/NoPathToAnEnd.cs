@@ -6,12 +6,12 @@ namespace Procedures.Checks;
 /// <summary>A step from which the case can never end. Loops that nothing leaves have their own check.</summary>
 internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var ending = NodesThatCanEnd(drawing);
-        return drawing
+        var ending = NodesThatCanEnd(graph);
+        return graph
             .Definition.Nodes.Values.Where(node =>
-                drawing.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && !drawing.CanReach(node.Id, node.Id)
+                graph.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && !graph.CanReach(node.Id, node.Id)
             )
             .Select(node =>
                 Error(
@@ -24,11 +24,11 @@ internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
     }
 
     /// <summary>The nodes from which an end can be reached, ends among them.</summary>
-    internal static HashSet<string> NodesThatCanEnd(Drawing drawing)
+    internal static HashSet<string> NodesThatCanEnd(WorkflowGraph graph)
     {
-        var nodes = drawing.Definition.Nodes;
+        var nodes = graph.Definition.Nodes;
         var predecessors = nodes
-            .Keys.SelectMany(node => drawing.Next(node).Select(to => (From: node, To: to)))
+            .Keys.SelectMany(node => graph.Next(node).Select(to => (From: node, To: to)))
             .ToLookup(edge => edge.To, edge => edge.From);
         return Reach.Search(nodes.Values.Where(IsEnd).Select(node => node.Id), node => predecessors[node]);
     }

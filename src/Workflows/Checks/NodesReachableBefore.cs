@@ -10,12 +10,12 @@ internal static class NodesReachableBefore
     private const int MaxStates = 5_000;
 
     /// <param name="isDone">true for the steps and outcomes that count as done</param>
-    public static IReadOnlySet<string> Compute(Drawing drawing, Func<string, string, bool> isDone)
+    public static IReadOnlySet<string> Compute(WorkflowGraph graph, Func<string, string, bool> isDone)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         if (!definition.Nodes.ContainsKey(definition.First))
             return new HashSet<string>();
-        var space = new TokenSpace(definition, isDone) { IndependentForks = drawing.IndependentForks };
+        var space = new TokenSpace(definition, isDone) { IndependentForks = graph.IndependentForks };
         var statesLeft = MaxStates;
         Follow(definition.First, null);
         // a side path or an interrupt is followed only if the case can reach its starting point while the thing is not done

@@ -6,10 +6,10 @@ namespace Procedures.Checks;
 /// <summary>Finds a path that must name a person of the register but holds another type.</summary>
 internal sealed class NotAPerson() : ErrorCheck("not-a-person")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
             .UsesOf<MemberUse>()
-            .Where(entry => TypeOf(drawing, entry.Use.Of) is not (null or RecordPath.Member))
+            .Where(entry => TypeOf(graph, entry.Use.Of) is not (null or RecordPath.Member))
             .Select(entry =>
                 Error(
                     entry.Node.Id,
@@ -20,12 +20,12 @@ internal sealed class NotAPerson() : ErrorCheck("not-a-person")
             );
 
     /// <summary>Returns the type of a path's value. Returns null for an unknown path, which another check reports.</summary>
-    internal static string? TypeOf(Drawing drawing, string path)
+    internal static string? TypeOf(WorkflowGraph graph, string path)
     {
-        if (SystemPaths.Find(path, drawing.Facts.Known.Roles) is { } system)
+        if (SystemPaths.Find(path, graph.Facts.Known.Roles) is { } system)
             return system.Type;
         var names = path.Split('.');
-        var fields = drawing.Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
+        var fields = graph.Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
         var found = NamedField.Inside(fields, names.AsSpan(1));
         return found is null ? null : FieldKind.IdOf(found.Type);
     }

@@ -22,15 +22,15 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
         ["addMonths"] = 1_200,
     };
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var file = new Source(JsonSerializer.SerializeToElement(drawing.Document.Json), "", []);
-        var ofSteps = file["root"]["activities"].Items.SelectMany(step => CheckPart(drawing, step["id"].Text, step));
-        var ofRows = drawing.Steps.SelectMany(step => TooManyRows(step, "fields", step.Fields, outerRows: 1));
-        return [.. CheckPart(drawing, null, file["customProperties"]["procedure"]), .. ofSteps, .. ofRows];
+        var file = new Source(JsonSerializer.SerializeToElement(graph.Document.Json), "", []);
+        var ofSteps = file["root"]["activities"].Items.SelectMany(step => CheckPart(graph, step["id"].Text, step));
+        var ofRows = graph.Steps.SelectMany(step => TooManyRows(step, "fields", step.Fields, outerRows: 1));
+        return [.. CheckPart(graph, null, file["customProperties"]["procedure"]), .. ofSteps, .. ofRows];
     }
 
-    private IEnumerable<DefinitionProblem> CheckPart(Drawing drawing, string? node, Source part) =>
+    private IEnumerable<DefinitionProblem> CheckPart(WorkflowGraph graph, string? node, Source part) =>
         from property in part.Properties
         where property.Name is not ("metadata" or "customProperties")
         from found in TooLarge(property.Value.Input, FieldConversion.MaxNumber)
@@ -38,8 +38,8 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
         select Error(
             node,
             property.Name,
-            $"{DescribePlace(drawing, node).Vi}: số {found.Number} lớn quá. Ở đây nhiều nhất là {limit.Vi}.",
-            $"{DescribePlace(drawing, node).En}: the number {found.Number} is too large. The limit here is {limit.En}."
+            $"{DescribePlace(graph, node).Vi}: số {found.Number} lớn quá. Ở đây nhiều nhất là {limit.Vi}.",
+            $"{DescribePlace(graph, node).En}: the number {found.Number} is too large. The limit here is {limit.En}."
         );
 
     private static IEnumerable<(string Number, decimal Limit)> TooLarge(Source value, decimal limit) =>

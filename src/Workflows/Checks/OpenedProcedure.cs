@@ -11,56 +11,56 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         [
-            .. drawing
+            .. graph
                 .Definition.Nodes.Values.Where(node => node.Campaign is not null)
-                .SelectMany(node => Find(drawing, node, node.Campaign!)),
-            .. drawing.Steps.SelectMany(step =>
+                .SelectMany(node => Find(graph, node, node.Campaign!)),
+            .. graph.Steps.SelectMany(step =>
                 step.Outcomes.SelectMany(outcome =>
-                    Sequels(drawing, step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens)
+                    Sequels(graph, step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens)
                 )
             ),
-            .. drawing
+            .. graph
                 .Definition.Interrupts.Index()
                 .SelectMany(indexed =>
-                    Sequels(drawing, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)
+                    Sequels(graph, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)
                 ),
         ];
 
     private IEnumerable<DefinitionProblem> Sequels(
-        Drawing drawing,
+        WorkflowGraph graph,
         string? node,
         string path,
         ImmutableArray<Sequel> opens
     ) =>
-        drawing.Facts.Procedures is not { } latest
+        graph.Facts.Procedures is not { } latest
             ? []
             : opens
                 .Index()
                 .SelectMany(indexed =>
                     // a case may open the next case of its own procedure
                     (
-                        indexed.Item.Procedure == drawing.Definition.Id
-                            ? drawing.Definition
+                        indexed.Item.Procedure == graph.Definition.Id
+                            ? graph.Definition
                             : latest(indexed.Item.Procedure)
                     )
                         is not { } target
-                        ? [NotPublished(drawing, node, $"{path}[#{indexed.Index}].procedure", indexed.Item.Procedure)]
-                        : UnknownFields(drawing, node, $"{path}[#{indexed.Index}]", target, indexed.Item.Data.Keys)
+                        ? [NotPublished(graph, node, $"{path}[#{indexed.Index}].procedure", indexed.Item.Procedure)]
+                        : UnknownFields(graph, node, $"{path}[#{indexed.Index}]", target, indexed.Item.Data.Keys)
                 );
 
-    private DefinitionProblem NotPublished(Drawing drawing, string? node, string path, string procedure) =>
+    private DefinitionProblem NotPublished(WorkflowGraph graph, string? node, string path, string procedure) =>
         Error(
             node,
             path,
-            $"{DescribePlace(drawing, node).Vi}: quy trình “{procedure}” chưa được công bố.",
-            $"{DescribePlace(drawing, node).En}: the procedure “{procedure}” is not published."
+            $"{DescribePlace(graph, node).Vi}: quy trình “{procedure}” chưa được công bố.",
+            $"{DescribePlace(graph, node).En}: the procedure “{procedure}” is not published."
         );
 
     /// <summary>Reports values that are passed to fields which the first form does not have.</summary>
     private IEnumerable<DefinitionProblem> UnknownFields(
-        Drawing drawing,
+        WorkflowGraph graph,
         string? node,
         string path,
         Definition target,
@@ -74,12 +74,12 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                     Error(
                         node,
                         $"{path}.data.{field}",
-                        $"{DescribePlace(drawing, node).Vi}: biểu mẫu đầu của “{target.Name.Vi}” không có mục “{field}”.",
-                        $"{DescribePlace(drawing, node).En}: the first form of “{target.Name.En}” has no field “{field}”."
+                        $"{DescribePlace(graph, node).Vi}: biểu mẫu đầu của “{target.Name.Vi}” không có mục “{field}”.",
+                        $"{DescribePlace(graph, node).En}: the first form of “{target.Name.En}” has no field “{field}”."
                     )
                 );
 
-    private IEnumerable<DefinitionProblem> Find(Drawing drawing, Node node, Campaign campaign)
+    private IEnumerable<DefinitionProblem> Find(WorkflowGraph graph, Node node, Campaign campaign)
     {
         if (campaign is { Waits: Campaign.All, Until: null })
             yield return Warning(
@@ -111,11 +111,11 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 $"{DescribePlace(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.",
                 $"{DescribePlace(node).En}: the record type “{noted.Record}” has no field “{noted.Reason}”."
             );
-        if (drawing.Facts.Procedures is not { } latest)
+        if (graph.Facts.Procedures is not { } latest)
             yield break;
         foreach (var (index, opens) in campaign.Opens.Index())
         {
-            if (opens.Procedure == drawing.Definition.Id)
+            if (opens.Procedure == graph.Definition.Id)
             {
                 yield return Error(
                     node.Id,
@@ -127,10 +127,10 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
             }
             if ((opens.Drawn ?? latest(opens.Procedure)) is not { } target)
             {
-                yield return NotPublished(drawing, node.Id, $"opens[#{index}].procedure", opens.Procedure);
+                yield return NotPublished(graph, node.Id, $"opens[#{index}].procedure", opens.Procedure);
                 continue;
             }
-            foreach (var problem in UnknownFields(drawing, node.Id, $"opens[#{index}]", target, opens.Data.Keys))
+            foreach (var problem in UnknownFields(graph, node.Id, $"opens[#{index}]", target, opens.Data.Keys))
                 yield return problem;
             foreach (var problem in Milestones(node, campaign, target))
                 yield return problem;
@@ -139,7 +139,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                     .Table?.Columns.SelectMany(column =>
                         new[] { column.Of, column.Typed }.Distinct().Select(path => (column, path))
                     )
-                    .Where(entry => !HasValueAt(entry.path, target, drawing.Facts.Known.Roles))
+                    .Where(entry => !HasValueAt(entry.path, target, graph.Facts.Known.Roles))
                     ?? []
             )
                 yield return Error(

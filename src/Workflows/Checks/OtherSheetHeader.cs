@@ -8,14 +8,14 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class OtherSheetHeader() : ErrorCheck("other-sheet-header")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var header = drawing
-            .Facts.Sheets.Where(sheet => sheet.Procedure != drawing.Definition.Id)
+        var header = graph
+            .Facts.Sheets.Where(sheet => sheet.Procedure != graph.Definition.Id)
             .Select(sheet => sheet.Sheet)
             .GroupBy(sheet => sheet.Sheet)
             .ToDictionary(same => same.Key, same => same.First().Header);
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
             if (
                 step.Together is not { } together

@@ -10,14 +10,14 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class PaperNotAllowed() : ErrorCheck("paper-not-allowed")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
             if (
                 step.Issues is not { Series.Length: > 0 } paper
                 || PlaceOf(step, paper) is not { } place
-                || drawing.Facts.Rule(place is "cell" or "sectional" ? "papers.cell" : "papers.committee")
+                || graph.Facts.Rule(place is "cell" or "sectional" ? "papers.cell" : "papers.committee")
                     is not { Content: ListRule { Items: var allowed } } rule
             )
                 continue;

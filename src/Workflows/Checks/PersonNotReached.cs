@@ -25,13 +25,13 @@ internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
         "the person concerned will not get this. If they should, tick “Even if the case is about that person”"
     );
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(drawing))
+        foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(graph))
         {
-            if (who.Person is null || Obstacle(drawing.Definition, node, path, who) is not { } why)
+            if (who.Person is null || Obstacle(graph.Definition, node, path, who) is not { } why)
                 continue;
-            var place = DescribePlace(drawing, node);
+            var place = DescribePlace(graph, node);
             yield return Warning(node, $"{path}.person", $"{place.Vi}: {why.Vi}.", $"{place.En}: {why.En}.");
         }
     }

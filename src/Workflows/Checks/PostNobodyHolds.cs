@@ -8,12 +8,12 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
 {
     internal override bool IsAboutOffice => true;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (drawing.Facts is not { Organisations: { } directory, Today: { } today })
+        if (graph.Facts is not { Organisations: { } directory, Today: { } today })
             yield break;
         var vacancies = new Dictionary<(string, string), Text?>();
-        foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(drawing))
+        foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(graph))
         {
             if (
                 who.Role is not { } role
@@ -24,13 +24,13 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
             )
                 continue;
             if (!vacancies.TryGetValue((role, of), out var vacancy))
-                vacancies[(role, of)] = vacancy = Vacancy(role, of, drawing, directory, today);
+                vacancies[(role, of)] = vacancy = Vacancy(role, of, graph, directory, today);
             if (vacancy is not null)
                 yield return Warning(
                     node,
                     path,
-                    $"{DescribePlace(drawing, node).Vi}: {vacancy.Vi}",
-                    $"{DescribePlace(drawing, node).En}: {vacancy.En}"
+                    $"{DescribePlace(graph, node).Vi}: {vacancy.Vi}",
+                    $"{DescribePlace(graph, node).En}: {vacancy.En}"
                 );
         }
     }
@@ -38,13 +38,13 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
     private static Text? Vacancy(
         string role,
         string place,
-        Drawing drawing,
+        WorkflowGraph graph,
         OrganisationDirectory directory,
         DateOnly today
     )
     {
-        var matter = drawing.Definition.Matter;
-        var competence = drawing.Facts.Competence;
+        var matter = graph.Definition.Matter;
+        var competence = graph.Facts.Competence;
         var coverage = PostCoverage.Compute(role, place, matter, directory, competence, today);
         if (coverage is not { Without: > 0 and var without, Units: var units })
             return null;

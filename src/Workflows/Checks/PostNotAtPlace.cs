@@ -7,16 +7,16 @@ namespace Procedures.Checks;
 /// <summary>A step for a post that its place cannot have. A stand-in gets the work, often the person who sent it.</summary>
 internal sealed class PostNotAtPlace() : WarningCheck("post-not-at-place")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var roles = drawing.Facts.Known.Roles;
-        foreach (var step in drawing.Steps)
+        var roles = graph.Facts.Known.Roles;
+        foreach (var step in graph.Steps)
         {
             // a step may name one post for cells and another for committees
-            if (step.Who.IsEmpty || !step.Who.All(who => IsMissing(who, drawing.Definition, roles)))
+            if (step.Who.IsEmpty || !step.Who.All(who => IsMissing(who, graph.Definition, roles)))
                 continue;
             var first = step.Who[0];
-            var types = TypesAt(first.Of, drawing.Definition, roles);
+            var types = TypesAt(first.Of, graph.Definition, roles);
             var post = roles.Find(first.Role!)!;
             var standIn = post.StandIns.FirstOrDefault(role => Exists(role, types, roles))
                 ?? roles.OnBehalfOf(post.Id)[0];

@@ -6,8 +6,8 @@ namespace Procedures.Checks;
 /// <summary>Finds a yes, a no or a count that is prefilled with a constant. Whoever overlooks it attests something that nobody entered.</summary>
 internal sealed class PrefilledAnswer() : WarningCheck("prefilled-answer")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        from step in drawing.Steps
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        from step in graph.Steps
         from guess in GuessesIn(step.Fields, "")
         select Warning(
             step.Id,

@@ -8,9 +8,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a reminder row without recipients, or with a recipient that names no person.</summary>
 internal sealed class ReminderToNobody() : ErrorCheck("reminder-to-nobody")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var schedule in drawing.Schedules)
+        foreach (var schedule in graph.Schedules)
         {
             foreach (var (index, _) in schedule.Rows.Index().Where(row => row.Item.To.IsEmpty))
                 yield return Error(
@@ -19,7 +19,7 @@ internal sealed class ReminderToNobody() : ErrorCheck("reminder-to-nobody")
                     $"{schedule.Name.Vi}: một lần nhắc chưa có người nhận. Đề nghị chọn người nhận hoặc bỏ lần nhắc đó.",
                     $"{schedule.Name.En}: a reminder has no recipient. Choose one, or remove the reminder."
                 );
-            foreach (var (path, _) in schedule.Recipients.Where(recipient => !NamesSomebody(drawing, recipient.To)))
+            foreach (var (path, _) in schedule.Recipients.Where(recipient => !NamesSomebody(graph, recipient.To)))
                 yield return Error(
                     schedule.Node,
                     path,
@@ -31,12 +31,12 @@ internal sealed class ReminderToNobody() : ErrorCheck("reminder-to-nobody")
     }
 
     /// <summary>Other checks report an unknown post, place or field.</summary>
-    private static bool NamesSomebody(Drawing drawing, string to) =>
+    private static bool NamesSomebody(WorkflowGraph graph, string to) =>
         to.Split('@') switch
         {
-            [LadderRung.Handler or LadderRung.Head] => true,
-            [var path] when Places.IsPath(path) => NotAPerson.TypeOf(drawing, path) is null or RecordPath.Member,
-            [var role] => drawing.Facts.Known.Roles.IsCasePerson(role),
+            [ScheduledReminder.Handler or ScheduledReminder.Head] => true,
+            [var path] when Places.IsPath(path) => NotAPerson.TypeOf(graph, path) is null or RecordPath.Member,
+            [var role] => graph.Facts.Known.Roles.IsCasePerson(role),
             [var role, var place] => role.Length > 0 && place.Length > 0,
             _ => false,
         };

@@ -6,10 +6,10 @@ namespace Procedures.Checks;
 /// <summary>Finds an approval that goes to whoever fills in the first form.</summary>
 internal sealed class RequesterApproves() : WarningCheck("requester-approves")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        from step in drawing.Steps
-        where Grants(step) && FirstForms.GoesToRequester(drawing.Definition, step)
-        let request = drawing.Definition.FirstHumanStep()!.Label
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        from step in graph.Steps
+        where Grants(step) && FirstForms.GoesToRequester(graph.Definition, step)
+        let request = graph.Definition.FirstHumanStep()!.Label
         select Warning(
             step.Id,
             "who",

@@ -10,12 +10,12 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Reminders(drawing), .. Cases(drawing)];
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        [.. graph.Definition.HasCircle ? Mails(graph) : [], .. Reminders(graph), .. Cases(graph)];
 
-    private IEnumerable<DefinitionProblem> Reminders(Drawing drawing)
+    private IEnumerable<DefinitionProblem> Reminders(WorkflowGraph graph)
     {
-        foreach (var schedule in drawing.Schedules.Where(schedule => schedule.IsRestricted))
+        foreach (var schedule in graph.Schedules.Where(schedule => schedule.IsRestricted))
         {
             foreach (var (path, _) in schedule.Notes)
                 yield return Warning(
@@ -25,7 +25,7 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
                     $"{schedule.Name.En}: emails about restricted tasks contain no details, so this message "
                         + "will not be sent."
                 );
-            foreach (var (path, _) in schedule.Recipients.Where(recipient => recipient.To != LadderRung.Handler))
+            foreach (var (path, _) in schedule.Recipients.Where(recipient => recipient.To != ScheduledReminder.Handler))
                 yield return Warning(
                     schedule.Node,
                     path,
@@ -36,30 +36,30 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
         }
     }
 
-    private IEnumerable<DefinitionProblem> Mails(Drawing drawing)
+    private IEnumerable<DefinitionProblem> Mails(WorkflowGraph graph)
     {
-        IEnumerable<(string? Node, string Path, string? Ladder)> ladders =
+        IEnumerable<(string? Node, string Path, string? Ladder)> schedules =
         [
-            .. drawing.Steps.Select(step => ((string?)step.Id, "deadline.ladder", step.Deadline?.Ladder)),
-            .. drawing
+            .. graph.Steps.Select(step => ((string?)step.Id, "deadline.ladder", step.Deadline?.Ladder)),
+            .. graph
                 .Definition.Spans.Index()
                 .Select(span => ((string?)null, $"spans[#{span.Index}].ladder", span.Item.Ladder)),
         ];
-        foreach (var (node, path, id) in ladders)
+        foreach (var (node, path, id) in schedules)
             if (
-                drawing.Facts.Rule(id)?.Content is LadderRule { Ladder: var ladder }
-                && ladder.Rungs.SelectMany(rung => rung.To).Any(to => to != LadderRung.Handler)
+                graph.Facts.Rule(id)?.Content is ReminderScheduleRule { Ladder: var reminderSchedule }
+                && reminderSchedule.Rungs.SelectMany(reminder => reminder.To).Any(to => to != ScheduledReminder.Handler)
             )
                 yield return Warning(
                     node,
                     path,
-                    $"{DescribePlace(drawing, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.",
-                    $"{DescribePlace(drawing, node).En}: the reminder schedule “{id}” includes other recipients, but in "
+                    $"{DescribePlace(graph, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.",
+                    $"{DescribePlace(graph, node).En}: the reminder schedule “{id}” includes other recipients, but in "
                         + "a restricted case only the assignee is reminded."
                 );
 
-        var assignees = drawing.Steps.SelectMany(step => step.Who).SelectMany(WithFallbacks).ToArray();
-        foreach (var notice in drawing.Definition.Nodes.Values)
+        var assignees = graph.Steps.SelectMany(step => step.Who).SelectMany(WithFallbacks).ToArray();
+        foreach (var notice in graph.Definition.Nodes.Values)
         foreach (var (index, to) in notice.MailsTo.Index())
             if (
                 WithFallbacks(to)
@@ -79,12 +79,12 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
                 );
     }
 
-    private IEnumerable<DefinitionProblem> Cases(Drawing drawing)
+    private IEnumerable<DefinitionProblem> Cases(WorkflowGraph graph)
     {
-        foreach (var (index, related) in drawing.Definition.Related.Index())
+        foreach (var (index, related) in graph.Definition.Related.Index())
             if (
-                drawing.Facts.Procedures?.Invoke(related.Procedure) is { } other
-                && (other.Class.IsNeedToKnow() || drawing.Definition.HasCircle)
+                graph.Facts.Procedures?.Invoke(related.Procedure) is { } other
+                && (other.Class.IsNeedToKnow() || graph.Definition.HasCircle)
             )
                 yield return Warning(
                     null,

@@ -6,17 +6,17 @@ namespace Procedures.Checks;
 /// <summary>Finds a procedure in which an organisation can have several cases at once, all named after it. They look the same in a list.</summary>
 internal sealed class SameName() : WarningCheck("same-name")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
         if (
-            drawing.Definition
+            graph.Definition
                 is {
                     SubjectKind: Subject.OrganisationKind,
                     Title: null,
                     Start: { Single: false, Every: null, Openings.IsEmpty: true }
                 } definition
             && !definition.Class.IsNeedToKnow()
-            && drawing.Steps.Any(step => !step.Fields.IsEmpty)
+            && graph.Steps.Any(step => !step.Fields.IsEmpty)
         )
             yield return Warning(
                 null,

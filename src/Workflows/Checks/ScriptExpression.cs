@@ -8,10 +8,10 @@ internal sealed class ScriptExpression() : ErrorCheck(DefinitionProblem.Script)
     private static readonly string[] Allowed = ["Literal", "Object", "Condition"];
 
     /// <summary>Reports scripts both in inputs that are read and in properties that are ignored.</summary>
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         [
-            .. drawing.Document.Problems.Where(problem => problem.Check == Id).Select(JsonPaths.WithRelativePath),
-            .. ((drawing.Document.Json["root"] as JsonObject)?["activities"] as JsonArray ?? [])
+            .. graph.Document.Problems.Where(problem => problem.Check == Id).Select(JsonPaths.WithRelativePath),
+            .. ((graph.Document.Json["root"] as JsonObject)?["activities"] as JsonArray ?? [])
                 .OfType<JsonObject>()
                 .Where(step => step["id"] is JsonValue)
                 .SelectMany(step =>

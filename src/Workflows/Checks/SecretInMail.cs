@@ -9,16 +9,16 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var problem in drawing.Schedules.SelectMany(schedule => CheckReminders(drawing.Definition, schedule)))
+        foreach (var problem in graph.Schedules.SelectMany(schedule => CheckReminders(graph.Definition, schedule)))
             yield return problem;
         // The emails of a case that is itself restricted name its number and nothing else.
-        if (drawing.Definition.Class.IsNeedToKnow())
+        if (graph.Definition.Class.IsNeedToKnow())
             yield break;
         if (
-            drawing.Definition.Title is { } title
-            && SecrecyReason(drawing.Definition, null, title, []) is { } titleReason
+            graph.Definition.Title is { } title
+            && SecrecyReason(graph.Definition, null, title, []) is { } titleReason
         )
             yield return Error(
                 null,
@@ -26,9 +26,9 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
                 $"Tên gọi của hồ sơ nêu “{title}”, {titleReason.Vi}.",
                 $"The case title reveals “{title}”, {titleReason.En}."
             );
-        foreach (var (node, path, text) in Mails(drawing))
+        foreach (var (node, path, text) in Mails(graph))
         foreach (var mergeField in Merge.References(text).Where(reference => !reference.IsRule))
-            if (SecrecyReason(drawing.Definition, node, mergeField.Name, []) is { } why)
+            if (SecrecyReason(graph.Definition, node, mergeField.Name, []) is { } why)
                 yield return Error(
                     node.Id,
                     path,
@@ -54,12 +54,12 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
                 );
     }
 
-    private static IEnumerable<(Node Node, string Path, Text Text)> Mails(Drawing drawing) =>
+    private static IEnumerable<(Node Node, string Path, Text Text)> Mails(WorkflowGraph graph) =>
         [
-            .. drawing.Definition.Nodes.Values.SelectMany(node =>
+            .. graph.Definition.Nodes.Values.SelectMany(node =>
                 node.Texts.Where(text => text.Words is not null).Select(text => (node, text.Path, text.Words!))
             ),
-            .. drawing
+            .. graph
                 .Mails.Where(mail => mail.Node is HumanStep)
                 .SelectMany(mail =>
                     new[]

@@ -7,9 +7,9 @@ namespace Procedures.Checks;
 /// <summary>Finds a step that would send restricted or private data to another system.</summary>
 internal sealed class SecretSentOut() : ErrorCheck("secret-sent-out")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Definition.Nodes.Values.SelectMany(node =>
-            node is ISendingStep step ? Find(drawing.Definition, node, step.Sending) : []
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph.Definition.Nodes.Values.SelectMany(node =>
+            node is ISendingStep step ? Find(graph.Definition, node, step.Sending) : []
         );
 
     private IEnumerable<DefinitionProblem> Find(Definition definition, Node node, Sending sending)

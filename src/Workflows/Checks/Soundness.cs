@@ -12,15 +12,15 @@ internal sealed class Soundness() : ErrorCheck("soundness")
     /// <summary>The limit on explored states. A workflow of two hundred steps has a few hundred states.</summary>
     internal const int MaxStates = 20_000;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (!drawing.Definition.Nodes.ContainsKey(drawing.Definition.First))
+        if (!graph.Definition.Nodes.ContainsKey(graph.Definition.First))
             yield break;
         // every step after a missing join could open twice, so that error is enough
-        if (drawing.Parallels.Any(paths => paths.Meetings.Any()))
+        if (graph.Parallels.Any(paths => paths.Meetings.Any()))
             yield break;
-        var walk = Walk(drawing);
-        var reportedJoins = new JoinOfDyingBranch().Find(drawing).Select(problem => problem.Node).ToHashSet();
+        var walk = Walk(graph);
+        var reportedJoins = new JoinOfDyingBranch().Find(graph).Select(problem => problem.Node).ToHashSet();
         foreach (var join in walk.Starved.Where(join => !reportedJoins.Contains(join)))
             yield return Error(
                 join,
@@ -57,8 +57,8 @@ internal sealed class Soundness() : ErrorCheck("soundness")
         if (walk.Twice.Count > 0)
             yield break;
         foreach (
-            var node in drawing.Definition.Nodes.Keys.Where(node =>
-                drawing.Reachable.Contains(node) && !walk.Visited.Contains(node)
+            var node in graph.Definition.Nodes.Keys.Where(node =>
+                graph.Reachable.Contains(node) && !walk.Visited.Contains(node)
             )
         )
             yield return Error(
@@ -68,7 +68,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                 $"“{Label(node).En}” is connected, but no case can reach it."
             );
 
-        Text Label(string node) => drawing.Definition[node].Label;
+        Text Label(string node) => graph.Definition[node].Label;
     }
 
     /// <param name="Starved">joins that wait for a branch which cannot arrive</param>
@@ -82,16 +82,16 @@ internal sealed class Soundness() : ErrorCheck("soundness")
         bool IsComplete
     );
 
-    internal static WalkResult Walk(Drawing drawing)
+    internal static WalkResult Walk(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
-        var space = new TokenSpace(definition) { IndependentForks = drawing.IndependentForks };
+        var definition = graph.Definition;
+        var space = new TokenSpace(definition) { IndependentForks = graph.IndependentForks };
         var starved = new SortedSet<string>(StringComparer.Ordinal);
         var stuck = new SortedSet<string>(StringComparer.Ordinal);
         var twice = new SortedSet<string>(StringComparer.Ordinal);
         var statesLeft = MaxStates;
         foreach (
-            var (node, host) in drawing.EntryNodes.Select(node => (node, (string?)null)).Concat(SidePaths(definition))
+            var (node, host) in graph.EntryNodes.Select(node => (node, (string?)null)).Concat(SidePaths(definition))
         )
         {
             var seen = new HashSet<string>();

@@ -7,16 +7,16 @@ namespace Procedures.Checks;
 /// <summary>Finds a span that is shorter than the sum of its steps' own deadlines along the main path.</summary>
 internal sealed class SpanTooShort() : WarningCheck("span-too-short")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var (index, span) in drawing.Definition.Spans.Index())
+        foreach (var (index, span) in graph.Definition.Spans.Index())
         {
-            if (span.StartsAt is not { } start || !drawing.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty)
+            if (span.StartsAt is not { } start || !graph.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty)
                 continue;
-            var allowed = LengthOf(drawing, span.Rule) is { } length ? WorkingDays.Count(length) : 0;
+            var allowed = LengthOf(graph, span.Rule) is { } length ? WorkingDays.Count(length) : 0;
             if (allowed <= 0)
                 continue;
-            var paths = new SpanPaths(drawing.Definition, span, rule => LengthOf(drawing, rule));
+            var paths = new SpanPaths(graph.Definition, span, rule => LengthOf(graph, rule));
             var sum = paths.DaysFromStart(start).DefaultIfEmpty().Max();
             if (sum > allowed)
                 yield return Warning(
@@ -29,6 +29,6 @@ internal sealed class SpanTooShort() : WarningCheck("span-too-short")
         }
     }
 
-    private static Duration? LengthOf(Drawing drawing, string? rule) =>
-        (drawing.Facts.Rule(rule)?.Content as DurationRule)?.Duration;
+    private static Duration? LengthOf(WorkflowGraph graph, string? rule) =>
+        (graph.Facts.Rule(rule)?.Content as DurationRule)?.Duration;
 }

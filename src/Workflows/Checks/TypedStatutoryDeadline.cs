@@ -5,8 +5,8 @@ namespace Procedures.Checks;
 /// <summary>Finds a statutory limit that is typed as a number. When the regulation changes, nobody would find it here.</summary>
 internal sealed class TypedStatutoryDeadline() : WarningCheck("typed-statutory-deadline")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
             .Steps.Where(step => step.Deadline is { Statutory: true, Lasts.IsEmpty: false })
             .Select(step =>
                 Warning(

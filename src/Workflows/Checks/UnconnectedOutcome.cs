@@ -6,12 +6,12 @@ namespace Procedures.Checks;
 /// <summary>An outcome, branch or answer from which the case cannot go on: no line leaves it and it returns to no step.</summary>
 internal sealed class UnconnectedOutcome() : ErrorCheck("unconnected-outcome")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var node in drawing.Definition.Nodes.Values)
+        foreach (var node in graph.Definition.Nodes.Values)
         foreach (var port in node.Ports)
         {
-            if (port == HumanStep.Overdue || !drawing.Definition.Map.From(node.Id, port).IsEmpty)
+            if (port == HumanStep.Overdue || !graph.Definition.Map.From(node.Id, port).IsEmpty)
                 continue;
             // A token that only moves its host's deadline, or that stays and waits, needs no line.
             if (

@@ -6,12 +6,12 @@ namespace Procedures.Checks;
 /// <summary>A step that can be read, but lacks what gives it a purpose. It is an error only if no case could pass the step.</summary>
 internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>().Concat(MissingLimits(drawing));
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>().Concat(MissingLimits(graph));
 
     /// <summary>The designer stores no limit for a number that it could not read. Such a comparison would never hold.</summary>
-    private IEnumerable<DefinitionProblem> MissingLimits(Drawing drawing) =>
-        from mention in drawing.Mentions
+    private IEnumerable<DefinitionProblem> MissingLimits(WorkflowGraph graph) =>
+        from mention in graph.Mentions
         from comparison in mention.Condition?.Comparisons([]) ?? []
         where
             comparison.Of
@@ -22,8 +22,8 @@ internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
         select Error(
             mention.Node,
             mention.Path,
-            $"{DescribePlace(drawing, mention.Node).Vi}: điều kiện chưa có giá trị để so sánh.",
-            $"{DescribePlace(drawing, mention.Node).En}: enter the value to compare with."
+            $"{DescribePlace(graph, mention.Node).Vi}: điều kiện chưa có giá trị để so sánh.",
+            $"{DescribePlace(graph, mention.Node).En}: enter the value to compare with."
         );
 
     private DefinitionProblem? ProblemOf(Node node) =>

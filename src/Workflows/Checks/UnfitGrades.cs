@@ -11,16 +11,16 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var (node, ballot) in drawing.UsesOf<BallotUse>())
+        foreach (var (node, ballot) in graph.UsesOf<BallotUse>())
         {
-            if (drawing.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades)
+            if (graph.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades)
                 continue;
-            if (drawing.Facts.Rule(ballot.Threshold)?.Content is ThresholdRule { Threshold: var toDecide })
+            if (graph.Facts.Rule(ballot.Threshold)?.Content is ThresholdRule { Threshold: var toDecide })
                 foreach (var grade in grades.Grades)
                     if (
-                        drawing.Facts.Rule(grade.ToPropose)?.Content is ThresholdRule { Threshold: var toPropose }
+                        graph.Facts.Rule(grade.ToPropose)?.Content is ThresholdRule { Threshold: var toPropose }
                         && IsLower(toPropose, toDecide)
                     )
                         yield return Error(
@@ -30,7 +30,7 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
                             $"{DescribePlace(node).En}: “{grade.En}” needs fewer votes to be proposed than to be decided."
                         );
             if (
-                drawing.Facts.Competence?.Parties(drawing.Definition.Matter, drawing.Facts.Today)
+                graph.Facts.Competence?.Parties(graph.Definition.Matter, graph.Facts.Today)
                     is { IsEmpty: false } rows
                 && rows.All(row => row.Grades is not null)
             )
@@ -48,7 +48,7 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
             if (
                 !ballot.AsksFirst
                 && grades.Find(Grade.None) is null
-                && !drawing.Definition.Map.From(node.Id, Grade.None).IsEmpty
+                && !graph.Definition.Map.From(node.Id, Grade.None).IsEmpty
             )
                 yield return Error(
                     node.Id,
@@ -59,7 +59,7 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
             if (
                 !ballot.AsksFirst
                 && grades.Find(Grade.None) is { } none
-                && drawing.Definition.Map.From(node.Id, Grade.None).IsEmpty
+                && graph.Definition.Map.From(node.Id, Grade.None).IsEmpty
                 && node is HumanStep step
                 && step.Outcome(Grade.None) is not { ReturnsTo.IsEmpty: false }
             )

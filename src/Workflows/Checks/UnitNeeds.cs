@@ -21,7 +21,7 @@ public sealed class UnitNeeds
 
     /// <param name="isInUse">whether an organisation uses a procedure; it must agree for the cells of one committee</param>
     public UnitNeeds(
-        IEnumerable<Definition> drawings,
+        IEnumerable<Definition> workflows,
         Func<Definition, OrganisationId, bool> isInUse,
         OrganisationDirectory directory,
         CompetenceTable table,
@@ -32,7 +32,7 @@ public sealed class UnitNeeds
         this.table = table;
         this.day = day;
         var groups = AlikeOrganisations();
-        foreach (var definition in drawings)
+        foreach (var definition in workflows)
         {
             var users = Array.FindAll(groups, peers =>
                 HasCasesAt(definition, peers[0]) && isInUse(definition, peers[0])

@@ -7,9 +7,9 @@ namespace Procedures.Checks;
 /// <summary>A workflow feeds a figure that does not exist, or counts by an outcome that it does not have. The figure would silently be wrong.</summary>
 internal sealed class UnknownFeed() : ErrorCheck("unknown-feed")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (drawing.Definition.Feeds is not { } feed)
+        if (graph.Definition.Feeds is not { } feed)
             yield break;
         if (FigureFeed.All.All(figure => figure.Id != feed.Figure))
             yield return Error(
@@ -19,8 +19,8 @@ internal sealed class UnknownFeed() : ErrorCheck("unknown-feed")
                 $"There is no figure “{feed.Figure}”."
             );
 
-        var nodes = drawing.Definition.Nodes.Values;
-        var outcomes = drawing.Steps.SelectMany(step => step.Outcomes).Select(outcome => outcome.Id);
+        var nodes = graph.Definition.Nodes.Values;
+        var outcomes = graph.Steps.SelectMany(step => step.Outcomes).Select(outcome => outcome.Id);
         var resultsOfSubCases = nodes.SelectMany(node => node.Campaign?.Results ?? []).Select(result => result.Id);
         if (feed.Counts is { } counted && !outcomes.Concat(resultsOfSubCases).Contains(counted))
             yield return NoSuchOutcome("feeds.counts", counted);

@@ -6,8 +6,8 @@ namespace Procedures.Checks;
 /// <summary>A step of a kind that this product does not run.</summary>
 internal sealed class UnknownKind() : ErrorCheck("unknown-kind")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
             .Definition.Nodes.Values.OfType<UnknownNode>()
             .Select(node =>
                 Error(

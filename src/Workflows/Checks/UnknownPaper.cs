@@ -6,23 +6,23 @@ namespace Procedures.Checks;
 /// <summary>A code of a dossier line or document that the procedure does not have.</summary>
 internal sealed class UnknownPaper() : ErrorCheck("unknown-paper")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         var lines = definition.Dossier.Select(line => line.Code).ToHashSet();
-        var issued = drawing
+        var issued = graph
             .Steps.Select(step => step.Issues?.Code)
-            .Concat(drawing.Steps.SelectMany(step => step.Outcomes.Select(outcome => outcome.Document)))
+            .Concat(graph.Steps.SelectMany(step => step.Outcomes.Select(outcome => outcome.Document)))
             .Concat(definition.Interrupts.Select(interrupt => interrupt.Document))
             .OfType<string>()
             .ToHashSet();
         var allCodes = lines.Union(issued).ToHashSet();
 
         var uses = new List<(string? Node, string Path, string Code, HashSet<string> Known)>();
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         foreach (var line in step.Dossier)
             uses.Add((step.Id, $"dossier[{line.Code}]", line.Code, lines));
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         foreach (var outcome in step.Outcomes)
         foreach (var code in outcome.Lapse)
             uses.Add((step.Id, $"outcomes[{outcome.Id}].lapse", code, allCodes));
@@ -30,7 +30,7 @@ internal sealed class UnknownPaper() : ErrorCheck("unknown-paper")
         foreach (var code in interrupt.Lapse)
             uses.Add((null, $"interrupts[#{index}].lapse", code, allCodes));
         foreach (var (prefix, codes) in new[] { ("dossier.", lines), ("document.", issued) })
-        foreach (var mention in drawing.Mentions)
+        foreach (var mention in graph.Mentions)
         foreach (var reference in mention.References)
             uses.Add((mention.Node, mention.Path, Code(reference, prefix), codes));
 
@@ -39,8 +39,8 @@ internal sealed class UnknownPaper() : ErrorCheck("unknown-paper")
                 Error(
                     entry.Node,
                     entry.Path,
-                    $"{DescribePlace(drawing, entry.Node).Vi}: không có giấy tờ, văn bản mã “{entry.Code}”.",
-                    $"{DescribePlace(drawing, entry.Node).En}: there is no paper with the code “{entry.Code}”."
+                    $"{DescribePlace(graph, entry.Node).Vi}: không có giấy tờ, văn bản mã “{entry.Code}”.",
+                    $"{DescribePlace(graph, entry.Node).En}: there is no paper with the code “{entry.Code}”."
                 )
             );
     }

@@ -62,33 +62,33 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         ],
     };
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Mentions.SelectMany(mention =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph.Mentions.SelectMany(mention =>
             mention
                 .References.Where(reference =>
                     !reference.IsRule
-                    && !IsKnown(drawing, mention, reference)
-                    && SystemPaths.Find(reference.Name, drawing.Facts.Known.Roles) is null
+                    && !IsKnown(graph, mention, reference)
+                    && SystemPaths.Find(reference.Name, graph.Facts.Known.Roles) is null
                 )
-                .Select(reference => NamedField.LabelOf(drawing.Definition, reference.Name))
+                .Select(reference => NamedField.LabelOf(graph.Definition, reference.Name))
                 .Select(label =>
                     Error(
                         mention.Node,
                         mention.Path,
-                        $"{DescribePlace(drawing, mention.Node).Vi}: “{label.Vi}” không chỉ tới trường nào.",
-                        $"{DescribePlace(drawing, mention.Node).En}: “{label.En}” does not refer to any field."
+                        $"{DescribePlace(graph, mention.Node).Vi}: “{label.Vi}” không chỉ tới trường nào.",
+                        $"{DescribePlace(graph, mention.Node).En}: “{label.En}” does not refer to any field."
                     )
                 )
         );
 
-    private static bool IsKnown(Drawing drawing, Mention mention, Reference reference)
+    private static bool IsKnown(WorkflowGraph graph, Mention mention, Reference reference)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         var path = reference.Name;
         if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty)
             return true;
         var column = path.StartsWith("row.", StringComparison.Ordinal) ? path["row.".Length..] : path;
-        if (reference.Rows.Any(rows => IsColumn(drawing, mention, rows, column)))
+        if (reference.Rows.Any(rows => IsColumn(graph, mention, rows, column)))
             return true;
         if (HasField(mention.Fields, path))
             return true;
@@ -101,9 +101,9 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         return head switch
         {
             "terms" => definition.Terms.ContainsKey(tail),
-            "records" => IsRecord(drawing, tail),
+            "records" => IsRecord(graph, tail),
             Opening.RecordPath when !IsStepOrInterrupt(definition, head) => definition.Start.Openings.Any(opening =>
-                opening.Records is { } kind && HasColumn(drawing, kind, tail)
+                opening.Records is { } kind && HasColumn(graph, kind, tail)
             ),
             "previous" => tail.Split('.', 2) is [var before, var value]
                 && (
@@ -138,13 +138,13 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
     }
 
     /// <summary>Whether the rows at a path have the column. Rows come from the register, a form, a term or a step's result.</summary>
-    private static bool IsColumn(Drawing drawing, Mention mention, string rows, string column) =>
+    private static bool IsColumn(WorkflowGraph graph, Mention mention, string rows, string column) =>
         (
             rows.StartsWith("records.", StringComparison.Ordinal)
-            && IsRecord(drawing, $"{rows["records.".Length..]}.{column}")
+            && IsRecord(graph, $"{rows["records.".Length..]}.{column}")
         )
-        || HasField(FieldsAt(drawing.Definition, mention, rows), column)
-        || IsColumnOfTerm(drawing, rows, column)
+        || HasField(FieldsAt(graph.Definition, mention, rows), column)
+        || IsColumnOfTerm(graph, rows, column)
         || (rows == "organisation.committee" && column == "member")
         // the rows of a related case belong to another workflow, whose columns are not known here
         || (rows.Split('.') is ["related", _, Campaigns.Related.Said, ..] && !column.Contains('.'))
@@ -152,20 +152,20 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         || (rows == "subject.heldOffices" && column is "name" or "organisation" or "role" or "body")
         || (
             rows.Split('.', 2) is [var step, var result]
-            && IsComputedResult(drawing.Definition, step, $"{result}.{column}")
+            && IsComputedResult(graph.Definition, step, $"{result}.{column}")
         )
-        || IsOfFilteredRows(drawing.Definition, rows, column);
+        || IsOfFilteredRows(graph.Definition, rows, column);
 
     /// <summary>Whether the members or records that a named term lists have the column.</summary>
-    private static bool IsColumnOfTerm(Drawing drawing, string row, string column, int depth = 0) =>
+    private static bool IsColumnOfTerm(WorkflowGraph graph, string row, string column, int depth = 0) =>
         depth <= MaxTermDepth
         && row.StartsWith("terms.", StringComparison.Ordinal)
-        && drawing.Definition.Terms.GetValueOrDefault(row["terms.".Length..]) switch
+        && graph.Definition.Terms.GetValueOrDefault(row["terms.".Length..]) switch
         {
             MembersTerm members => members.Has(column),
-            RecordsTerm { Give: null } records => HasColumn(drawing, records.Kind, column),
+            RecordsTerm { Give: null } records => HasColumn(graph, records.Kind, column),
             ValuesTerm { Column: null } values => values.With.ContainsKey(column)
-                || IsColumnOfTerm(drawing, values.Path, column, depth + 1),
+                || IsColumnOfTerm(graph, values.Path, column, depth + 1),
             _ => false,
         };
 
@@ -173,11 +173,11 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
     /// Checks whether a record kind has the column.
     /// Without the rules, the fields of an office's own kind are unknown, so any column is accepted.
     /// </summary>
-    private static bool HasColumn(Drawing drawing, string kind, string column) =>
-        drawing.Facts.Rules is null || KeptRecord.Columns.Contains(column) || IsRecord(drawing, $"{kind}.{column}");
+    private static bool HasColumn(WorkflowGraph graph, string kind, string column) =>
+        graph.Facts.Rules is null || KeptRecord.Columns.Contains(column) || IsRecord(graph, $"{kind}.{column}");
 
-    private static RecordKind? KindOf(Drawing drawing, string kind) =>
-        RecordKinds.Find(kind) ?? (drawing.Facts.Rule(OfficeRecords.RuleOf(kind))?.Content as RecordRule)?.AsKind(kind);
+    private static RecordKind? KindOf(WorkflowGraph graph, string kind) =>
+        RecordKinds.Find(kind) ?? (graph.Facts.Rule(OfficeRecords.RuleOf(kind))?.Content as RecordRule)?.AsKind(kind);
 
     /// <summary>A column of a named term that picks rows of a step.</summary>
     private static bool IsOfFilteredRows(Definition definition, string rows, string column) =>
@@ -200,9 +200,9 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             || found.Columns.Any(column => path == $"{found.Path}.{column.Path}")
         );
 
-    private static bool IsRecord(Drawing drawing, string path) =>
+    private static bool IsRecord(WorkflowGraph graph, string path) =>
         path.Split('.', 2) is var parts
-        && KindOf(drawing, parts[0]) is { } kind
+        && KindOf(graph, parts[0]) is { } kind
         && (
             parts.Length == 1
             || parts[1] is "id" or "from" or "to" or "state"

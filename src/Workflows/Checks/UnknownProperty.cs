@@ -9,8 +9,8 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class UnknownProperty() : ErrorCheck("unknown-property")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         UnknownProperties
-            .List(drawing.Document)
+            .List(graph.Document)
             .Select(problem => JsonPaths.WithRelativePath(problem) with { Check = Id });
 }

@@ -7,19 +7,19 @@ namespace Procedures.Checks;
 /// <summary>A rule id that no rule file has, or whose value is of another kind than the step needs: a duration where a share is asked for.</summary>
 internal sealed class UnknownRule() : ErrorCheck("unknown-rule")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (drawing.Facts.Rules is not { } rules)
+        if (graph.Facts.Rules is not { } rules)
             yield break;
-        foreach (var (node, path, rule) in RulesIn(drawing).Where(reference => !rules.Knows(reference.Rule)))
+        foreach (var (node, path, rule) in RulesIn(graph).Where(reference => !rules.Knows(reference.Rule)))
             yield return Error(
                 node,
                 path,
-                $"{DescribePlace(drawing, node).Vi}: không có quy định “{rule}”.",
-                $"{DescribePlace(drawing, node).En}: there is no rule “{rule}”."
+                $"{DescribePlace(graph, node).Vi}: không có quy định “{rule}”.",
+                $"{DescribePlace(graph, node).En}: there is no rule “{rule}”."
             );
-        foreach (var (node, use) in drawing.UsesOf<RuleUse>())
-            if (drawing.Facts.Rule(use.Id) is { } value && !use.Content.IsInstanceOfType(value.Content))
+        foreach (var (node, use) in graph.UsesOf<RuleUse>())
+            if (graph.Facts.Rule(use.Id) is { } value && !use.Content.IsInstanceOfType(value.Content))
                 yield return Error(
                     node.Id,
                     use.Path,
@@ -29,40 +29,40 @@ internal sealed class UnknownRule() : ErrorCheck("unknown-rule")
     }
 
     /// <summary>Every rule that a definition names.</summary>
-    internal static IEnumerable<(string? Node, string Path, string Rule)> RulesIn(Drawing drawing) =>
-        RuleProperties(drawing)
+    internal static IEnumerable<(string? Node, string Path, string Rule)> RulesIn(WorkflowGraph graph) =>
+        RuleProperties(graph)
             .Where(entry => !string.IsNullOrEmpty(entry.Rule))
             .Select(entry => (entry.Node, entry.Path, entry.Rule!));
 
-    private static IEnumerable<(string? Node, string Path, string? Rule)> RuleProperties(Drawing drawing)
+    private static IEnumerable<(string? Node, string Path, string? Rule)> RuleProperties(WorkflowGraph graph)
     {
-        yield return (null, "circle.afterClose", drawing.Definition.Circle?.AfterClose);
-        foreach (var (index, span) in drawing.Definition.Spans.Index())
+        yield return (null, "circle.afterClose", graph.Definition.Circle?.AfterClose);
+        foreach (var (index, span) in graph.Definition.Spans.Index())
         {
             yield return (null, $"spans[#{index}].rule", span.Rule);
             yield return (null, $"spans[#{index}].ladder", span.Ladder);
             yield return (null, $"spans[#{index}].extension", span.Extension);
         }
-        foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())
+        foreach (var (index, opening) in graph.Definition.Start.Openings.Index())
         {
             yield return (null, $"start.openings[#{index}].minDays", opening.MinDays);
             yield return (null, $"start.openings[#{index}].alert.after", opening.AlertAfter);
             yield return (null, $"start.openings[#{index}].every.rule", opening.Every?.Rounds);
         }
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
             yield return (step.Id, "deadline.rule", step.Deadline?.Rule);
             yield return (step.Id, "deadline.ladder", step.Deadline?.Ladder);
         }
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         foreach (var reminder in step.Reminders)
             yield return (step.Id, $"reminders[{reminder.Id}].rule", reminder.Rule);
-        foreach (var (node, use) in drawing.UsesOf<RuleUse>())
+        foreach (var (node, use) in graph.UsesOf<RuleUse>())
             yield return (node.Id, use.Path, use.Id);
-        foreach (var (node, path, paper) in drawing.Papers)
+        foreach (var (node, path, paper) in graph.Papers)
         foreach (var id in paper.Grounds.Where(id => id != PrintedPaper.ByCompetence))
             yield return (node, $"{path}.grounds", id);
-        foreach (var mention in drawing.Mentions)
+        foreach (var mention in graph.Mentions)
         foreach (var reference in mention.References.Where(reference => reference.IsRule))
             yield return (mention.Node, mention.Path, reference.Name);
     }

@@ -5,9 +5,9 @@ namespace Procedures.Checks;
 /// <summary>A shared sheet that names a field which its step does not have.</summary>
 internal sealed class UnknownSheetField() : ErrorCheck("unknown-sheet-field")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
             if (step.Together is not { } sheet)
                 continue;

@@ -9,21 +9,21 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        MissingSteps(drawing).Concat(StepsOfWrongKind(drawing)).Concat(MissingWithinSteps(drawing));
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        MissingSteps(graph).Concat(StepsOfWrongKind(graph)).Concat(MissingWithinSteps(graph));
 
-    private IEnumerable<DefinitionProblem> MissingSteps(Drawing drawing)
+    private IEnumerable<DefinitionProblem> MissingSteps(WorkflowGraph graph)
     {
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         var steps = definition.Nodes.Keys.ToHashSet();
         var stepsAndInterrupts = steps.Concat(definition.Interrupts.Select(interrupt => interrupt.Id)).ToHashSet();
 
         var references = new List<(string? Node, string Path, string? Target, HashSet<string> Known)>();
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         foreach (var outcome in step.Outcomes)
         foreach (var target in outcome.ReturnsTo)
             references.Add((step.Id, $"outcomes[{outcome.Id}].returnsTo", target, steps));
-        foreach (var (node, use) in drawing.UsesOf<StepUse>())
+        foreach (var (node, use) in graph.UsesOf<StepUse>())
             references.Add((node.Id, use.Path, use.Id, steps));
         foreach (var (index, span) in definition.Spans.Index())
         {
@@ -41,7 +41,7 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
             references.Add((null, $"interrupts[#{index}].after", interrupt.After, stepsAndInterrupts));
             references.Add((null, $"interrupts[#{index}].before", interrupt.Before, stepsAndInterrupts));
         }
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
             references.Add((step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps));
         references.Add((null, "class.until", definition.Passing?.Until.Split('.')[0], steps));
         foreach (var step in definition.Circle?.Knows.Keys ?? [])
@@ -54,33 +54,33 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
                 yield return Error(
                     node,
                     path,
-                    $"{DescribePlace(drawing, node).Vi}: không có bước “{target}”.",
-                    $"{DescribePlace(drawing, node).En}: there is no step “{target}”."
+                    $"{DescribePlace(graph, node).Vi}: không có bước “{target}”.",
+                    $"{DescribePlace(graph, node).En}: there is no step “{target}”."
                 );
     }
 
-    private IEnumerable<DefinitionProblem> StepsOfWrongKind(Drawing drawing)
+    private IEnumerable<DefinitionProblem> StepsOfWrongKind(WorkflowGraph graph)
     {
-        foreach (var (node, use) in drawing.UsesOf<StepUse>())
+        foreach (var (node, use) in graph.UsesOf<StepUse>())
             if (
                 use is { Kinds.IsEmpty: false }
-                && drawing.Definition.Nodes.TryGetValue(use.Id, out var other)
+                && graph.Definition.Nodes.TryGetValue(use.Id, out var other)
                 && !use.Kinds.Contains(other.Kind)
                 && NameOf(use.Kinds[0]) is { } kind
             )
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{DescribePlace(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
-                    $"{DescribePlace(drawing, node.Id).En}: the step “{other.Label.En}” is not of type “{kind.En}”."
+                    $"{DescribePlace(graph, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
+                    $"{DescribePlace(graph, node.Id).En}: the step “{other.Label.En}” is not of type “{kind.En}”."
                 );
     }
 
-    private IEnumerable<DefinitionProblem> MissingWithinSteps(Drawing drawing)
+    private IEnumerable<DefinitionProblem> MissingWithinSteps(WorkflowGraph graph)
     {
-        foreach (var step in drawing.Steps)
+        foreach (var step in graph.Steps)
         {
-            if (step.Foresees is { } later && drawing.Definition.Nodes.GetValueOrDefault(later) is not HumanStep)
+            if (step.Foresees is { } later && graph.Definition.Nodes.GetValueOrDefault(later) is not HumanStep)
                 yield return Error(
                     step.Id,
                     "foresees",

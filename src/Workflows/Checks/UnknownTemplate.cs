@@ -15,14 +15,14 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         "Remove the field from the template under Rules > Paper templates, or edit the wording in the step."
     );
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        if (drawing.Facts.Templates is not { } templates)
+        if (graph.Facts.Templates is not { } templates)
             return [];
-        var definition = drawing.Definition;
+        var definition = graph.Definition;
         return
         [
-            .. drawing.Papers.SelectMany(paper =>
+            .. graph.Papers.SelectMany(paper =>
                 paper
                     .Paper.Of.Where(of =>
                         !definition.Nodes.ContainsKey(of) && definition.Interrupts.All(interrupt => interrupt.Id != of)
@@ -36,24 +36,24 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                         )
                     )
             ),
-            .. drawing
+            .. graph
                 .Papers.Where(paper => paper.Paper is { Template: not null, Html: null })
                 .SelectMany(paper =>
                     CheckTemplate(
-                        drawing,
+                        graph,
                         (paper.Node, $"{paper.Path}.template", paper.Paper),
                         paper.Paper.Template!,
                         templates,
                         []
                     )
                 ),
-            .. drawing.Papers.SelectMany(paper =>
+            .. graph.Papers.SelectMany(paper =>
                 CheckWording(definition, paper.Node, $"{paper.Path}.wording.text", paper.Paper)
             ),
-            .. drawing.Papers.SelectMany(paper =>
-                CheckHtml(drawing, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
+            .. graph.Papers.SelectMany(paper =>
+                CheckHtml(graph, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
             ),
-            .. drawing
+            .. graph
                 .Papers.Where(paper => NeedsUnknownField(paper.Paper, definition))
                 .Select(paper =>
                     Error(
@@ -123,7 +123,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
     }
 
     private IEnumerable<DefinitionProblem> CheckHtml(
-        Drawing drawing,
+        WorkflowGraph graph,
         (string? Node, string Path, PrintedPaper Paper) location,
         IReadOnlyDictionary<string, PaperTemplate> templates
     )
@@ -132,12 +132,12 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         if (paper.Html is not { } html)
             return [];
         var name = paper.Template ?? TemplateTexts.Plain;
-        if (drawing.Facts.TemplateTexts?.With(name, html).Fault(name) is { } unprintable)
+        if (graph.Facts.TemplateTexts?.With(name, html).Fault(name) is { } unprintable)
             return [ErrorOf(unprintable)];
         var template = PaperTemplate.Read(html);
         var unknown = template
-            .Places.Where(place => !PaperWords.Knows(drawing.Definition, paper, place))
-            .Select(place => (place.Line, Label: LabelOf(drawing.Definition, paper, place.Path)))
+            .Places.Where(place => !PaperWords.Knows(graph.Definition, paper, place))
+            .Select(place => (place.Line, Label: LabelOf(graph.Definition, paper, place.Path)))
             .Select(place => new TemplateFault(
                 place.Line,
                 $"quy trình không có trường “{place.Label.Vi}”. Đề nghị xóa đi hoặc chèn trường khác.",
@@ -146,7 +146,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         return
         [
             .. template.Faults.Concat(TemplateHtml.Faults(html)).Concat(unknown).Select(ErrorOf),
-            .. template.Parts.SelectMany(part => CheckTemplate(drawing, location, part.Name, templates, [])),
+            .. template.Parts.SelectMany(part => CheckTemplate(graph, location, part.Name, templates, [])),
         ];
 
         DefinitionProblem ErrorOf(TemplateFault fault) =>
@@ -154,7 +154,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
     }
 
     private IEnumerable<DefinitionProblem> CheckTemplate(
-        Drawing drawing,
+        WorkflowGraph graph,
         (string? Node, string Path, PrintedPaper Paper) location,
         string name,
         IReadOnlyDictionary<string, PaperTemplate> templates,
@@ -174,7 +174,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         }
         if (!seen.Add(name))
             yield break;
-        var displayName = drawing.Facts.TemplateName(name) ?? new(name);
+        var displayName = graph.Facts.TemplateName(name) ?? new(name);
         foreach (var fault in template.Faults)
             yield return Error(
                 node,
@@ -186,7 +186,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         var unknown = template.Places.Where(IsUnknown).Where(place => !place.Conditions.Any(IsUnknown));
         foreach (var place in unknown.OrderBy(place => place.OpensBlock).DistinctBy(place => place.Path))
         {
-            var label = LabelOf(drawing.Definition, paper, place.Path);
+            var label = LabelOf(graph.Definition, paper, place.Path);
             var vi =
                 $"Mẫu “{displayName.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường “{label.Vi}”.";
             var en =
@@ -201,10 +201,10 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                 : Error(node, path, $"{vi} {Remedy.Vi}", $"{en} {Remedy.En}");
         }
         foreach (
-            var problem in template.Parts.SelectMany(part => CheckTemplate(drawing, location, part.Name, templates, seen))
+            var problem in template.Parts.SelectMany(part => CheckTemplate(graph, location, part.Name, templates, seen))
         )
             yield return problem;
 
-        bool IsUnknown(TemplatePlace place) => !PaperWords.Knows(drawing.Definition, paper, place);
+        bool IsUnknown(TemplatePlace place) => !PaperWords.Knows(graph.Definition, paper, place);
     }
 }

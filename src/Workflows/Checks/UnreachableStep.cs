@@ -5,9 +5,9 @@ namespace Procedures.Checks;
 /// <summary>A step to which no case can ever come.</summary>
 internal sealed class UnreachableStep() : ErrorCheck("unreachable-step")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
-            .Definition.Nodes.Values.Where(node => !drawing.Reachable.Contains(node.Id))
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
+            .Definition.Nodes.Values.Where(node => !graph.Reachable.Contains(node.Id))
             .Select(node =>
                 Error(
                     node.Id,

@@ -5,8 +5,8 @@ namespace Procedures.Checks;
 /// <summary>What could not be read in the file: broken lines, missing properties, wrong values, duplicate step ids.</summary>
 internal sealed class Unreadable() : ErrorCheck("unreadable")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
+        graph
             .Document.Problems
             // An unknown kind and a script have their own checks.
             .Where(problem => problem.Check is null && JsonPaths.WithRelativePath(problem).Path != "type")

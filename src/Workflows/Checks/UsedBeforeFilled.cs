@@ -6,33 +6,33 @@ namespace Procedures.Checks;
 /// <summary>Finds a step that reads the form of another step which can never be completed before it.</summary>
 internal sealed class UsedBeforeFilled() : WarningCheck("used-before-filled")
 {
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        foreach (var mention in drawing.Mentions.Where(mention => mention.Node is not null))
+        foreach (var mention in graph.Mentions.Where(mention => mention.Node is not null))
         foreach (var reference in mention.References.Where(reference => !reference.IsRule))
         {
             var from = reference.Name.Split('.')[0];
             if (
                 from == mention.Node
                 || mention.Fields.Any(field => field.Id == from)
-                || !drawing.Definition.Nodes.TryGetValue(from, out var node)
+                || !graph.Definition.Nodes.TryGetValue(from, out var node)
                 || node is not HumanStep
             )
                 continue;
             // A parallel branch may have been quicker, and an interrupt may have brought the case here.
-            if (drawing.CanReach(from, mention.Node!) || FollowsInterrupt(drawing, mention.Node!))
+            if (graph.CanReach(from, mention.Node!) || FollowsInterrupt(graph, mention.Node!))
                 continue;
-            var label = NamedField.LabelOf(drawing.Definition, reference.Name);
+            var label = NamedField.LabelOf(graph.Definition, reference.Name);
             yield return Warning(
                 mention.Node,
                 mention.Path,
-                $"“{drawing.Definition[mention.Node!].Label}” dùng “{label.Vi}” trước khi bước “{node.Label}” có thể xong.",
-                $"“{drawing.Definition[mention.Node!].Label.En}” uses “{label.En}” before the step "
+                $"“{graph.Definition[mention.Node!].Label}” dùng “{label.Vi}” trước khi bước “{node.Label}” có thể xong.",
+                $"“{graph.Definition[mention.Node!].Label.En}” uses “{label.En}” before the step "
                     + $"“{node.Label.En}” has been completed."
             );
         }
     }
 
-    private static bool FollowsInterrupt(Drawing drawing, string node) =>
-        drawing.EntryNodes.Skip(1).Any(target => target == node || drawing.CanReach(target, node));
+    private static bool FollowsInterrupt(WorkflowGraph graph, string node) =>
+        graph.EntryNodes.Skip(1).Any(target => target == node || graph.CanReach(target, node));
 }

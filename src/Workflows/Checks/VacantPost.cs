@@ -17,14 +17,14 @@ public sealed record VacantPost(
 {
     /// <summary>Returns each such post once, however many steps name it. The post with the most vacancies comes first.</summary>
     public static ImmutableArray<VacantPost> List(
-        IEnumerable<Definition> drawings,
+        IEnumerable<Definition> workflows,
         OrganisationDirectory directory,
         CompetenceTable competence,
         DateOnly day
     )
     {
         var named =
-            from definition in drawings
+            from definition in workflows
             from step in definition.HumanSteps
             from who in step.Who
             where who.Role is not null && directory.Roles.IsKnown(who.Role) && !directory.Roles.IsCasePerson(who.Role)

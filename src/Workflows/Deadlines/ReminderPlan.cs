@@ -7,29 +7,29 @@ namespace Procedures.Deadlines;
 /// <param name="Days">working days on which only the assignee is reminded</param>
 /// <param name="Preset">the id of a rule with a reminder schedule</param>
 internal readonly record struct ReminderPlan(
-    ImmutableArray<LadderRung>? Schedule,
+    ImmutableArray<ScheduledReminder>? Schedule,
     ImmutableArray<int>? Days,
     string? Preset
 )
 {
     /// <summary>The rows that the workflow itself holds; null if it uses a preset or has no reminders.</summary>
-    public Ladder? Designed
+    public ReminderSchedule? Designed
     {
         get
         {
             if (Schedule is { } rows)
-                return new Ladder("", rows);
-            return Days is { } days ? Ladder.Create(days) : null;
+                return new ReminderSchedule("", rows);
+            return Days is { } days ? ReminderSchedule.Create(days) : null;
         }
     }
 
     /// <summary>Returns the rows that apply on a day; null if there are none, or if the preset has no value then.</summary>
-    public Ladder? Find(RuleBook rules, DateOnly on, string? province)
+    public ReminderSchedule? Find(RuleBook rules, DateOnly on, string? province)
     {
         if (Designed is { } own)
             return own;
         return Preset is not null && rules.TryAt(Preset, on, out var rule, province)
-            ? (rule.Content as LadderRule)?.Ladder
+            ? (rule.Content as ReminderScheduleRule)?.Ladder
             : null;
     }
 

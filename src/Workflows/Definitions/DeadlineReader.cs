@@ -28,7 +28,7 @@ internal static class DeadlineReader
             [.. starts],
             source["due"].Term,
             source["statutory"].Flag,
-            source["ladder"].Text is { Length: > 0 } ladder ? ladder : null,
+            source["ladder"].Text is { Length: > 0 } schedule ? schedule : null,
             source["breachReason"].Text
         )
         {
@@ -77,7 +77,7 @@ internal static class DeadlineReader
     }
 
     /// <summary>Reads reminder rows in the order of the file. An invalid row keeps its index, so that checks can point at the others.</summary>
-    public static ImmutableArray<LadderRung>? Schedule(Source source)
+    public static ImmutableArray<ScheduledReminder>? Schedule(Source source)
     {
         if (source.IsNothing)
             return null;
@@ -89,7 +89,7 @@ internal static class DeadlineReader
         return [.. source.Items.Take(MaxReminders).Select(Row)];
     }
 
-    private static LadderRung Row(Source source)
+    private static ScheduledReminder Row(Source source)
     {
         var unit = source["unit"].IsNothing ? null : Unit(source["unit"]);
         return new(
@@ -126,7 +126,7 @@ internal static class DeadlineReader
     private static string? Repeat(Source source)
     {
         var text = source.Text;
-        if (text is null || LadderRepeat.TryParse(text) is { Every.Amount: <= MaxAmount })
+        if (text is null || ReminderRepeat.TryParse(text) is { Every.Amount: <= MaxAmount })
             return text;
         source.Error(
             "Cách nhắc lại không đọc được.",

@@ -37,7 +37,7 @@ public sealed record Definition
     public PassingClass? Passing { get; init; }
 
     /// <summary>Who has access to its restricted cases. Null: the people who have or had a task in the case.</summary>
-    public Circle? Circle { get; init; }
+    public AccessPolicy? Circle { get; init; }
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
 
     /// <summary>Whether it launches a campaign that units of several levels may launch for the same subjects.</summary>
@@ -256,7 +256,7 @@ public sealed record Span(
     public Term? Due { get; init; }
 
     /// <summary>The span's own reminder rows, used instead of a reminder schedule.</summary>
-    public ImmutableArray<LadderRung>? Schedule { get; init; }
+    public ImmutableArray<ScheduledReminder>? Schedule { get; init; }
 
     internal ReminderPlan Plan => new(Schedule, null, Ladder);
 
@@ -313,7 +313,7 @@ public sealed record Interrupt(
     /// <summary>The interrupt applies while a token waits at one of these steps.</summary>
     public ImmutableArray<string> At { get; init; } = [];
     public ImmutableArray<Field> Fields { get; init; } = [];
-    public ImmutableArray<Check> Checks { get; init; } = [];
+    public ImmutableArray<OutcomeCheck> Checks { get; init; } = [];
 
     /// <summary>While the fork around the target is open, only the tokens of that branch are closed.</summary>
     public bool BranchOnly { get; init; }

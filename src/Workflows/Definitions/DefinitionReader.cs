@@ -57,7 +57,7 @@ internal sealed class DefinitionReader(Source source)
             SubjectKind = Procedure["subject"].Text ?? "organisation",
             Class = @class,
             Passing = PassingClass.Read(Procedure["class"]),
-            Circle = Circle.Read(Procedure["circle"]),
+            Circle = AccessPolicy.Read(Procedure["circle"]),
             Matter = Procedure["matter"].Text ?? source["definitionId"].Text ?? "",
             MatterAt = Procedure["matterAt"].Text is { Length: > 0 } matterAt ? matterAt : null,
             Feeds = Figures.FigureFeed.Read(Procedure["feeds"]),

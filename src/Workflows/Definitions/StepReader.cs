@@ -176,15 +176,15 @@ internal static class StepReader
         };
     }
 
-    internal static ImmutableArray<Check> Checks(Source source) => [.. source.Items.Select(Check).OfType<Check>()];
+    internal static ImmutableArray<OutcomeCheck> Checks(Source source) => [.. source.Items.Select(Check).OfType<OutcomeCheck>()];
 
-    private static Check? Check(Source source)
+    private static OutcomeCheck? Check(Source source)
     {
         var id = source["id"].RequiredText("id");
         if (source["that"].IsNothing)
             source["that"].Error("Thiếu điều kiện phải đạt.", "Enter a condition.");
         return source["that"].Condition is { } that
-            ? new Check(id, source["outcomes"].Texts, source["path"].Text ?? "", that, source.Label(id))
+            ? new OutcomeCheck(id, source["outcomes"].Texts, source["path"].Text ?? "", that, source.Label(id))
             {
                 Warns = source["warns"].Flag,
             }

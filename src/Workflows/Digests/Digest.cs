@@ -12,7 +12,7 @@ public static class Digest
     /// </summary>
     public static ImmutableArray<DigestLine> Lines(
         IEnumerable<DigestItem> items,
-        IEnumerable<ToldLine> told,
+        IEnumerable<ReportedDeadline> told,
         DateOnly today,
         int soon
     )
@@ -36,7 +36,7 @@ public static class Digest
         ];
     }
 
-    private static bool IsNews(DigestItem item, Consequence consequence, ToldLine? last, DateOnly today) =>
+    private static bool IsNews(DigestItem item, Consequence consequence, ReportedDeadline? last, DateOnly today) =>
         last is null
         || last.Consequence != consequence
         || last.Due != item.Due

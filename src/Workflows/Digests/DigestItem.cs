@@ -70,9 +70,9 @@ public sealed record DigestItem(
 }
 
 /// <summary>What was last reported to a person about a deadline.</summary>
-public sealed record ToldLine(CaseId Case, int Deadline, Consequence Consequence, DateOnly Due, DateOnly On);
+public sealed record ReportedDeadline(CaseId Case, int Deadline, Consequence Consequence, DateOnly Due, DateOnly On);
 
 /// <summary>A line of somebody's digest.</summary>
 /// <param name="Told">what was last reported to the reader; null if nothing</param>
 /// <param name="IsNews">true if the line is worth reporting this morning</param>
-public sealed record DigestLine(DigestItem Item, Consequence Consequence, ToldLine? Told, bool IsNews);
+public sealed record DigestLine(DigestItem Item, Consequence Consequence, ReportedDeadline? Told, bool IsNews);

@@ -47,7 +47,7 @@ public sealed record MorningPlan(
     ImmutableArray<LateUnit> Units,
     ImmutableArray<CaseId> Parked,
     int Restricted,
-    ImmutableArray<ToldLine> Tells
+    ImmutableArray<ReportedDeadline> Tells
 );
 
 /// <summary>
@@ -107,7 +107,7 @@ public static class Morning
                     .Concat(overdueBelow)
                     .Concat(parked)
                     .Where(line => line.IsNews)
-                    .Select(line => new ToldLine(
+                    .Select(line => new ReportedDeadline(
                         line.Item.Case,
                         line.Item.Deadline,
                         line.Consequence,

@@ -47,7 +47,7 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
     {
         if (rows.Count == 1)
             return [FromRecord(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
-        var stretches = new List<CountedMember>();
+        var periods = new List<CountedMember>();
         // the date of the latest admission, and whether that membership has ended
         var joined = (DateOnly?)null;
         var hasEnded = false;
@@ -65,16 +65,16 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
                 hasEnded |= MemberStates.HasEnded(record.State);
             var next = FromRecord(record, from, to, record.IsMember && isReadmitted);
             if (
-                stretches.Count > 0
-                && stretches[^1] is var last
+                periods.Count > 0
+                && periods[^1] is var last
                 && last.To.AddDays(1) == next.From
                 && last with { From = next.From, To = next.To } == next
             )
-                stretches[^1] = last with { To = next.To };
+                periods[^1] = last with { To = next.To };
             else
-                stretches.Add(next);
+                periods.Add(next);
         }
-        return stretches;
+        return periods;
     }
 
     private static CountedMember FromRecord(MemberRecord record, DateOnly from, DateOnly? to, bool isReadmitted) =>

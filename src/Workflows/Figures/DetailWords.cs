@@ -51,7 +51,7 @@ internal sealed class DetailWords
         return begun is null || key.Split(' ', '(', ')').Intersect(Unfinished).Any() ? null : begun;
     }
 
-    private static string KeyOf(string? words) => Folded.Fold(words?.Replace(',', ' '));
+    private static string KeyOf(string? words) => TextFolding.Fold(words?.Replace(',', ' '));
 
     private static IEnumerable<string> KeysIn(JsonElement list) =>
         list.EnumerateArray().Select(words => KeyOf(words.GetString()));

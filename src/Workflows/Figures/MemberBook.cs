@@ -34,13 +34,13 @@ public sealed class MemberBook
         begins = new(FindBeginnings);
     }
 
-    /// <param name="stretches">those of one person together, in the order of their days</param>
-    public static MemberBook From(IEnumerable<CountedMember> stretches) => new([.. stretches], [], []);
+    /// <param name="spans">those of one person together, in the order of their days</param>
+    public static MemberBook From(IEnumerable<CountedMember> spans) => new([.. spans], [], []);
 
     /// <summary>Returns the book with new histories for some people.</summary>
     /// <param name="people">the people whose histories changed</param>
-    /// <param name="stretches">their whole histories now</param>
-    public MemberBook With(IReadOnlyCollection<PersonId> people, IEnumerable<CountedMember> stretches)
+    /// <param name="spans">their whole histories now</param>
+    public MemberBook With(IReadOnlyCollection<PersonId> people, IEnumerable<CountedMember> spans)
     {
         if (people.Count == 0)
             return this;
@@ -48,7 +48,7 @@ public sealed class MemberBook
         ImmutableArray<CountedMember> pending =
         [
             .. newer.Where(member => !known.Contains(member.Person)),
-            .. stretches,
+            .. spans,
         ];
         var all = changed.Union(known);
         return all.Count <= MaxPendingChanges
@@ -58,7 +58,7 @@ public sealed class MemberBook
 
     /// <summary>Everybody who is a member on a day, once.</summary>
     public IEnumerable<CountedMember> On(DateOnly day) =>
-        Stretches().Where(stretch => stretch.Covers(day) && stretch.Counts);
+        Stretches().Where(span => span.Covers(day) && span.Counts);
 
     /// <summary>What happened in a period, and what there is at its end.</summary>
     public PeriodMembers ForPeriod(FigurePeriod period)
@@ -98,19 +98,19 @@ public sealed class MemberBook
     public IEnumerable<(CountedMember Who, DateOnly Day)> Decided(FigurePeriod period)
     {
         var last = default((PersonId, DateOnly));
-        foreach (var stretch in Stretches())
+        foreach (var span in Stretches())
         {
             // between the decision and the ceremony the person is still an applicant
-            var awaitsCeremony = stretch.State == MemberStates.Applicant && stretch.To == DateOnly.MaxValue;
+            var awaitsCeremony = span.State == MemberStates.Applicant && span.To == DateOnly.MaxValue;
             if (
-                !(stretch.Counts || awaitsCeremony)
-                || stretch.DecisionDate is not { } day
+                !(span.Counts || awaitsCeremony)
+                || span.DecisionDate is not { } day
                 || !period.Covers(day)
-                || last == (stretch.Person, day)
+                || last == (span.Person, day)
             )
                 continue;
-            last = (stretch.Person, day);
-            yield return (stretch, day);
+            last = (span.Person, day);
+            yield return (span, day);
         }
     }
 
@@ -118,16 +118,16 @@ public sealed class MemberBook
     public IEnumerable<CountedMember> MadeFull(FigurePeriod period)
     {
         CountedMember? before = null;
-        foreach (var stretch in Stretches())
+        foreach (var span in Stretches())
         {
-            var wasProbationary = before?.Person == stretch.Person && before.State == MemberStates.Probationary;
+            var wasProbationary = before?.Person == span.Person && before.State == MemberStates.Probationary;
             if (
                 wasProbationary
-                && stretch is { State: MemberStates.Official, Counts: true }
-                && period.Covers(stretch.From)
+                && span is { State: MemberStates.Official, Counts: true }
+                && period.Covers(span.From)
             )
-                yield return stretch;
-            before = stretch;
+                yield return span;
+            before = span;
         }
     }
 
@@ -148,13 +148,13 @@ public sealed class MemberBook
     }
 
     private void AddMoves(
-        ImmutableArray<CountedMember> stretches,
+        ImmutableArray<CountedMember> spans,
         ImmutableHashSet<PersonId> without,
         FigurePeriod period,
         ImmutableArray<MemberMove>.Builder moves
     )
     {
-        var all = stretches.AsSpan();
+        var all = spans.AsSpan();
         for (var at = 0; at < all.Length; )
         {
             var end = at + 1;

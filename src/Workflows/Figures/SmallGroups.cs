@@ -41,7 +41,7 @@ public sealed class SmallGroups
     /// <summary>Adds the sums and returns the table for publishing, with its small figures hidden.</summary>
     /// <param name="counted">rows of equal length, without sums</param>
     /// <param name="least">the smallest figure that is shown; zero may always be shown</param>
-    public static ToldFigures Tell(IReadOnlyList<IReadOnlyList<int>> counted, int least)
+    public static PublishedFigures Tell(IReadOnlyList<IReadOnlyList<int>> counted, int least)
     {
         if (
             counted.Count == 0
@@ -79,13 +79,13 @@ public sealed class SmallGroups
         return true;
     }
 
-    private ToldFigures ToTable(Func<int, int, ToldFigure> figureAt) =>
+    private PublishedFigures ToTable(Func<int, int, PublishedFigure> figureAt) =>
         new([.. figures.Select((cells, row) => cells.Select((_, column) => figureAt(row, column)).ToImmutableArray())]);
 
-    private ToldFigure UnlessHidden(int row, int column) =>
+    private PublishedFigure UnlessHidden(int row, int column) =>
         hidden[row][column] ? new(null, IsSmall(figures[row][column])) : new(figures[row][column], false);
 
-    private ToldFigure OnlyIfTotal(int row, int column)
+    private PublishedFigure OnlyIfTotal(int row, int column)
     {
         if (row < rows || column < columns)
             return new(null, false);

@@ -1,6 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 using Procedures.Records;
 using Procedures.Rules;
@@ -11,21 +11,21 @@ namespace Procedures.Guarding;
 /// <summary>Finds the changes of rules, competence, posts and templates that can show restricted content to more people.</summary>
 /// <param name="before">the office's rules as they are</param>
 /// <param name="after">the same with the new entries</param>
-/// <param name="drawings">every version on which a case may run</param>
-public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCollection<Definition> drawings)
+/// <param name="workflows">every version on which a case may run</param>
+public sealed class GuardedOverrides(OverrideContext before, OverrideContext after, IReadOnlyCollection<Definition> workflows)
 {
     /// <summary>The rule value below which a count of restricted cases is not shown.</summary>
     public const string SmallGroup = "stats.small-group";
 
-    public bool CanWiden(OwnEntry entry) =>
+    public bool CanWiden(OverrideEntry entry) =>
         entry.Kind switch
         {
             RuleOverride.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key) || WidensRecords(entry.Key),
-            CompetenceOverride.Kind => drawings.Any(definition =>
+            CompetenceOverride.Kind => workflows.Any(definition =>
                 definition.Matter == entry.Key && RoutesSecretsByCompetence(definition)
             ),
-            PostBook.PostKindId => !new GuardedPosts(before.Known.Roles, drawings).IsSameAs(
-                new(after.Known.Roles, drawings)
+            PostBook.PostKindId => !new GuardedPosts(before.Known.Roles, workflows).IsSameAs(
+                new(after.Known.Roles, workflows)
             ),
             TemplateKind.Kind => TemplatePrintsSecret(entry),
             _ => false,
@@ -33,7 +33,7 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
 
     private bool LimitsAccess(string rule) =>
         rule is SmallGroup or Involvement.HeadAccessRule
-        || drawings.Any(definition => definition.Circle?.AfterClose == rule);
+        || workflows.Any(definition => definition.Circle?.AfterClose == rule);
 
     /// <summary>The rule changes a restricted kind of record, restricts an existing one, reads one, or lets sanctions end a record.</summary>
     private bool WidensRecords(string rule) =>
@@ -46,12 +46,12 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
                 || GuardedRecords.AreIn(value.Content.References, after.Rules)
             );
 
-    private static bool IsRestrictedKind(string rule, OwnLook look) =>
-        look.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleOf(kind) == rule);
+    private static bool IsRestrictedKind(string rule, OverrideContext context) =>
+        context.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleOf(kind) == rule);
 
     private bool RuleReadsSecret(string rule)
     {
-        var secrets = SecretsOf(drawings);
+        var secrets = SecretsOf(workflows);
         return after.Rules.All.Any(value => value.Id == rule && secrets.AreIn(value.Content.References));
     }
 
@@ -62,12 +62,12 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
             .SelectMany(step => definition.Step(step).Who)
             .Any(who => who.Of is Places.Decider or Places.Proposer);
 
-    private bool TemplatePrintsSecret(OwnEntry entry)
+    private bool TemplatePrintsSecret(OverrideEntry entry)
     {
         var texts = TemplateTexts.On(after.Shipped, after.Layer, entry.From);
-        Definition[] users = [.. TemplateKind.UsesOf(entry.Key, texts, drawings).Select(use => use.Definition)];
+        Definition[] users = [.. TemplateKind.UsesOf(entry.Key, texts, workflows).Select(use => use.Definition)];
         // a template that nobody uses yet may later be used by anybody
-        var secrets = SecretsOf(users.Length > 0 ? users : drawings);
+        var secrets = SecretsOf(users.Length > 0 ? users : workflows);
         var textsBefore = TemplateTexts.On(before.Shipped, before.Layer, entry.From);
         var newMarks = Marks(texts[entry.Key]).Except(Marks(textsBefore[entry.Key]));
         return users.Any(definition => definition.Class.IsNeedToKnow()) || newMarks.Any(secrets.AreIn);

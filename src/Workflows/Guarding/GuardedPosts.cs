@@ -11,8 +11,8 @@ public sealed class GuardedPosts
     private readonly Roles roles;
     private readonly HashSet<string> guarded;
 
-    /// <param name="drawings">every version on which a case may run</param>
-    public GuardedPosts(Roles roles, IEnumerable<Definition> drawings)
+    /// <param name="workflows">every version on which a case may run</param>
+    public GuardedPosts(Roles roles, IEnumerable<Definition> workflows)
     {
         this.roles = roles;
         // secretaries read sanctions, and organisation officers get the work that nobody else can do
@@ -27,15 +27,15 @@ public sealed class GuardedPosts
         [
             .. always,
             .. roles.All.Where(roles.IsInspection),
-            .. drawings.SelectMany(Handlers).SelectMany(RolesOf),
+            .. workflows.SelectMany(Handlers).SelectMany(RolesOf),
         ];
         guarded.UnionWith([.. guarded.Select(roles.Above)]);
         guarded.UnionWith([.. guarded.SelectMany(role => roles.ChainOf(role))]);
     }
 
     /// <summary>The same, with the posts that read restricted kinds of records.</summary>
-    public GuardedPosts(Roles roles, IEnumerable<Definition> drawings, RuleBook rules)
-        : this(roles, drawings) =>
+    public GuardedPosts(Roles roles, IEnumerable<Definition> workflows, RuleBook rules)
+        : this(roles, workflows) =>
         guarded.UnionWith(
             rules.All.Select(value => value.Content).OfType<RecordRule>().SelectMany(kind => kind.Readers)
         );

@@ -11,7 +11,7 @@ public static class GuardedRecords
     /// <summary>Whether the workflow reads or writes such records.</summary>
     public static bool AreUsedBy(WorkflowDocument document, RuleBook rules)
     {
-        var mentions = new Drawing(document, new CheckFacts(rules)).Mentions;
+        var mentions = new WorkflowGraph(document, new CheckFacts(rules)).Mentions;
         // the search by words also covers properties that no check looks into
         var json = document.Json.ToJsonString();
         return AreIn(mentions.SelectMany(mention => mention.References), rules)

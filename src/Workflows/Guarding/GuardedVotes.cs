@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Steps;
 
@@ -21,7 +21,7 @@ public static class GuardedVotes
     /// <summary>Whether an override changes a threshold, a base or a competence. A new source or wording does not.</summary>
     /// <param name="before">the office's rules as they are</param>
     /// <param name="after">the same with the entry</param>
-    public static bool AreChangedBy(OwnEntry entry, OwnLook before, OwnLook after)
+    public static bool AreChangedBy(OverrideEntry entry, OverrideContext before, OverrideContext after)
     {
         if (entry.Kind == CompetenceOverride.Kind)
             return CompetenceOf(entry, before) != CompetenceOf(entry, after);
@@ -50,8 +50,8 @@ public static class GuardedVotes
     private static JsonNode? StepOf(WorkflowDocument document, string id) =>
         (document.Json["root"]?["activities"] as JsonArray)?.FirstOrDefault(step => step?["id"]?.ToString() == id);
 
-    private static string? CompetenceOf(OwnEntry entry, OwnLook rules) =>
-        rules.Find(OwnKinds.Find(entry.Kind)!, entry.Key)?.Shown(entry.From).Content.GetRawText();
+    private static string? CompetenceOf(OverrideEntry entry, OverrideContext rules) =>
+        rules.Find(OverrideKinds.Find(entry.Kind)!, entry.Key)?.Shown(entry.From).Content.GetRawText();
 
     private static bool CountsDifferently(RuleValue old, RuleValue changed) =>
         old.Content switch

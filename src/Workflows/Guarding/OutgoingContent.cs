@@ -99,5 +99,5 @@ public static class OutgoingContent
 
     private static bool ReadsSecret(Definition definition, Node node) =>
         node is not ISendingStep
-        && new SecretNames([definition]).AreIn(node.AllUses.OfType<LookUse>().SelectMany(use => use.References));
+        && new SecretNames([definition]).AreIn(node.AllUses.OfType<ReferenceUse>().SelectMany(use => use.References));
 }

@@ -30,7 +30,7 @@ public static class SanctionWords
     /// </summary>
     public static bool AreVisibleTo(PersonId reader, CaseState @case, OrganisationDirectory directory, DateOnly today) =>
         reader == @case.Subject.Person
-        || SanctionRights.Compute(@case.Organisation, reader, directory, today) != SanctionsTold.Nothing;
+        || SanctionRights.Compute(@case.Organisation, reader, directory, today) != SanctionVisibility.Nothing;
 
     /// <summary>A field that is asked only because of a sanction gets a neutral label. Other fields stay as they are.</summary>
     public static Field Neutral(Field field, Definition definition) =>

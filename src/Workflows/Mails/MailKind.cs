@@ -1,6 +1,6 @@
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Steps;
 
 namespace Procedures.Mails;
@@ -9,7 +9,7 @@ namespace Procedures.Mails;
 /// The texts of the system's own emails. An override holds the texts that the office changed, by id, each as <c>{ "vi", "en"? }</c>.
 /// The other texts stay as shipped, and follow the wording of later releases.
 /// </summary>
-public sealed class MailKind : OwnKind
+public sealed class MailKind : OverrideKind
 {
     public const string Kind = "mail";
 
@@ -21,12 +21,12 @@ public sealed class MailKind : OwnKind
     public override Text Name => new("Thư của hệ thống", "System emails");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
         files.Mails.Values.ToDictionary(
             mail => mail.Id,
             mail =>
                 ImmutableArray.Create(
-                    new Stretch(
+                    new ContentPeriod(
                         null,
                         null,
                         Content(mail.Texts.ToDictionary(text => text.Id, text => text.Says), mail.Name)
@@ -38,9 +38,9 @@ public sealed class MailKind : OwnKind
         MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
 
     /// <summary>Returns all texts of the email, with the merge fields written as words.</summary>
-    public override Text Words(string key, JsonElement content, OwnLook look)
+    public override Text Words(string key, JsonElement content, OverrideContext context)
     {
-        if (!look.Shipped.Mails.TryGetValue(key, out var mail))
+        if (!context.Shipped.Mails.TryGetValue(key, out var mail))
             return new(key);
         var texts = mail.Texts.Select(text => WordingOf(content, text)).ToArray();
         return new(
@@ -49,8 +49,8 @@ public sealed class MailKind : OwnKind
         );
     }
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
-        !look.Shipped.Mails.TryGetValue(key, out var mail)
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
+        !context.Shipped.Mails.TryGetValue(key, out var mail)
             ? []
             :
             [
@@ -71,10 +71,10 @@ public sealed class MailKind : OwnKind
                 ),
             ];
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look)
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
     {
         var filled = new JsonObject();
-        foreach (var text in look.Shipped.Mails[key].Texts)
+        foreach (var text in context.Shipped.Mails[key].Texts)
         {
             var wording = WordingOf(now, text);
             filled[text.Id] = wording.Vi;
@@ -83,9 +83,9 @@ public sealed class MailKind : OwnKind
         return filled;
     }
 
-    public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
     {
-        var mail = look.Shipped.Mails[key];
+        var mail = context.Shipped.Mails[key];
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         var changed = new Dictionary<string, Text>();
         foreach (var text in mail.Texts)
@@ -104,9 +104,9 @@ public sealed class MailKind : OwnKind
         return errors.Count > 0 ? new(null, errors.ToImmutable()) : new(Content(changed, mail.Name), []);
     }
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look)
+    public override Text? Fault(string key, JsonElement content, OverrideContext context)
     {
-        if (!look.Shipped.Mails.TryGetValue(key, out var mail))
+        if (!context.Shipped.Mails.TryGetValue(key, out var mail))
             return new($"Không có thư “{key}”.", $"There is no email “{key}”.");
         foreach (var entry in content.EnumerateObject().Where(entry => entry.Value.ValueKind == JsonValueKind.Object))
         {
@@ -129,7 +129,7 @@ public sealed class MailKind : OwnKind
     }
 
     /// <summary>Returns nothing, because workflows do not use the system's emails.</summary>
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) => [];
+    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) => [];
 
     private static Text? Fault(MailTemplate mail, MailText text, string words) =>
         words.Length == 0 ? new($"{text.Label.Vi}: chưa có chữ nào.", $"{text.Label.En}: enter some text.")

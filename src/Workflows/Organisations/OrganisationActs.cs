@@ -146,7 +146,7 @@ public static partial class OrganisationActs
     private static OrganisationDecision Edit(EditOrganisation edit, Organisation organisation, OrganisationFacts facts)
     {
         var wanted = Tidied(edit.Wanted);
-        var fields = OrganisationField.Differing(edit.Seen, wanted);
+        var fields = OrganisationProperty.Differing(edit.Seen, wanted);
         if (fields.IsEmpty)
             return OrganisationDecision.Refuse(MemberActs.Unchanged);
         var current = OrganisationProfile.From(organisation, facts.Today);

@@ -8,14 +8,14 @@ public abstract record OrganisationEffect : TreeEffect
 {
     private protected OrganisationEffect() { }
 
-    private protected abstract OrganisationAct Act(TreeLook look);
+    private protected abstract OrganisationAct Act(TreeContext context);
 
-    public override Text? Refusal(TreeLook look) =>
-        OrganisationActs.Decide(Act(look), Facts(look)).Refusal is { } refusal ? SentenceOf(refusal) : null;
+    public override Text? Refusal(TreeContext context) =>
+        OrganisationActs.Decide(Act(context), Facts(context)).Refusal is { } refusal ? SentenceOf(refusal) : null;
 
-    public override TreeChange Change(TreeLook look) => TreeChange.From(OrganisationActs.Decide(Act(look), Facts(look)));
+    public override TreeChange Change(TreeContext context) => TreeChange.From(OrganisationActs.Decide(Act(context), Facts(context)));
 
-    private protected static OrganisationFacts Facts(TreeLook look) => new(look.Directory, look.Today, look.Now);
+    private protected static OrganisationFacts Facts(TreeContext context) => new(context.Directory, context.Today, context.Now);
 
     private protected static Text SentenceOf(Refusal refusal) =>
         refusal.Errors.Values.SelectMany(sentences => sentences).FirstOrDefault() ?? refusal.Sentence;
@@ -32,7 +32,7 @@ public sealed record OrganisationFounded(
     string? Flags = null
 ) : OrganisationEffect
 {
-    private protected override OrganisationAct Act(TreeLook look) =>
+    private protected override OrganisationAct Act(TreeContext context) =>
         new FoundOrganisation(
             new OrganisationProfile(Name, Name, Code ?? "", Type, Area: Area, Flags: Flags ?? ""),
             Parent ?? Place,
@@ -50,41 +50,41 @@ public sealed record OrganisationChanged(
     string? Flags = null
 ) : OrganisationEffect
 {
-    public override Text? Refusal(TreeLook look)
+    public override Text? Refusal(TreeContext context)
     {
-        if (look.Directory.Find(Place) is not { } organisation)
+        if (context.Directory.Find(Place) is not { } organisation)
             return new("Không tìm thấy tổ chức này.", "Organisation not found.");
-        if (HasEdits(organisation, look) && base.Refusal(look) is { } editRefusal)
+        if (HasEdits(organisation, context) && base.Refusal(context) is { } editRefusal)
             return editRefusal;
         return
             Parent is { } parent
-            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(look)).Refusal
+            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(context)).Refusal
                 is { } moveRefusal
             ? SentenceOf(moveRefusal)
             : null;
     }
 
-    public override TreeChange Change(TreeLook look)
+    public override TreeChange Change(TreeContext context)
     {
-        var changed = HasEdits(look.Directory.Get(Place), look) ? base.Change(look) : new TreeChange([], [], []);
+        var changed = HasEdits(context.Directory.Get(Place), context) ? base.Change(context) : new TreeChange([], [], []);
         if (Parent is not { } parent)
             return changed;
         return TreeChange.From(
             OrganisationActs.Decide(
                 new MoveOrganisation(Place, parent, From),
-                Facts(look with { Directory = look.Directory.Replacing(changed.Organisations, changed.Posts) })
+                Facts(context with { Directory = context.Directory.Replacing(changed.Organisations, changed.Posts) })
             )
         );
     }
 
-    private protected override OrganisationAct Act(TreeLook look)
+    private protected override OrganisationAct Act(TreeContext context)
     {
-        var seen = OrganisationProfile.From(look.Directory.Get(Place), look.Today);
+        var seen = OrganisationProfile.From(context.Directory.Get(Place), context.Today);
         return new EditOrganisation(Place, seen, Wanted(seen), From);
     }
 
-    private bool HasEdits(Organisation organisation, TreeLook look) =>
-        OrganisationProfile.From(organisation, look.Today) is var seen && seen != Wanted(seen);
+    private bool HasEdits(Organisation organisation, TreeContext context) =>
+        OrganisationProfile.From(organisation, context.Today) is var seen && seen != Wanted(seen);
 
     private OrganisationProfile Wanted(OrganisationProfile seen) =>
         seen with
@@ -104,11 +104,11 @@ public sealed record OrganisationChanged(
 public sealed record OrganisationDissolved([property: JsonRequired] DateOnly From, OrganisationId? Successor = null)
     : OrganisationEffect
 {
-    public override Text? Refusal(TreeLook look) =>
-        look.MembersOf(Place, From) is > 0 and var members
+    public override Text? Refusal(TreeContext context) =>
+        context.MembersOf(Place, From) is > 0 and var members
             ? OrganisationActs.MembersWithoutCell(members)
-            : base.Refusal(look);
+            : base.Refusal(context);
 
-    private protected override OrganisationAct Act(TreeLook look) =>
+    private protected override OrganisationAct Act(TreeContext context) =>
         new EndOrganisation(Place, From.AddDays(-1), Successor);
 }

@@ -55,14 +55,14 @@ public sealed record OrganisationProfile(
 }
 
 /// <summary>A value of an organisation that may be edited.</summary>
-public sealed record OrganisationField(
+public sealed record OrganisationProperty(
     string Id,
     Text Name,
     Func<OrganisationProfile, object?> Read,
     Func<OrganisationProfile, OrganisationProfile, OrganisationProfile> Take
 )
 {
-    public static readonly ImmutableArray<OrganisationField> All =
+    public static readonly ImmutableArray<OrganisationProperty> All =
     [
         new("name", new("Tên", "Name"), profile => profile.Name, (profile, from) => profile with { Name = from.Name }),
         new(
@@ -128,7 +128,7 @@ public sealed record OrganisationField(
         ),
     ];
 
-    public static ImmutableArray<OrganisationField> Differing(OrganisationProfile one, OrganisationProfile other) =>
+    public static ImmutableArray<OrganisationProperty> Differing(OrganisationProfile one, OrganisationProfile other) =>
         [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
 
     /// <summary>The value in words; empty when there is none.</summary>

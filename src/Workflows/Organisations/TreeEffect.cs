@@ -5,7 +5,7 @@ namespace Procedures.Organisations;
 /// <summary>The data that a change of posts, seats or organisations reads.</summary>
 /// <param name="SeatsOf">returns the number of seats that an organisation's congress decided</param>
 /// <param name="MembersOf">how many members belong to the organisation itself on a day</param>
-public sealed record TreeLook(
+public sealed record TreeContext(
     OrganisationDirectory Directory,
     DateOnly Today,
     Instant Now,
@@ -14,7 +14,7 @@ public sealed record TreeLook(
 )
 {
     /// <summary>Creates a context with only the tree, for changes that are already decided.</summary>
-    public static TreeLook Create(OrganisationDirectory directory, Instant now) =>
+    public static TreeContext Create(OrganisationDirectory directory, Instant now) =>
         new(directory, now.Day, now, _ => null, (_, _) => 0);
 }
 
@@ -39,10 +39,10 @@ public abstract record TreeEffect : RegisterEffect
     public OrganisationId? Organisation { get; init; }
 
     /// <summary>Returns why the change is impossible, or null if it is possible.</summary>
-    public abstract Text? Refusal(TreeLook look);
+    public abstract Text? Refusal(TreeContext context);
 
     /// <summary>Returns the resulting change of the tree. It refuses nothing, because the checks were made before.</summary>
-    public abstract TreeChange Change(TreeLook look);
+    public abstract TreeChange Change(TreeContext context);
 
     private protected OrganisationId Place =>
         Organisation ?? throw new InvalidOperationException($"{GetType().Name} does not specify an organisation.");
@@ -65,20 +65,20 @@ public sealed record PostGiven(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Beside { get; init; }
 
-    public override Text? Refusal(TreeLook look)
+    public override Text? Refusal(TreeContext context)
     {
         if (Of is null)
             return new("Chưa chọn người nhận chức danh.", "Choose a person for the post.");
         if (Role is { } role)
-            return look.Directory.Roles.IsKnown(role)
+            return context.Directory.Roles.IsKnown(role)
                 ? null
                 : new($"Không có chức danh “{role}”.", $"There is no post “{role}”.");
-        if (Body is not { } body || !look.Directory.Bodies.IsKnown(body))
+        if (Body is not { } body || !context.Directory.Bodies.IsKnown(body))
             return new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
-        var sitting = look.Directory.Body(Place, body, From);
+        var sitting = context.Directory.Body(Place, body, From);
         return
             !Beyond
-            && look.SeatsOf(Place) is { } seats
+            && context.SeatsOf(Place) is { } seats
             && sitting.Length >= seats
             && sitting.All(member => member.Person != Of)
             ? new(
@@ -88,10 +88,10 @@ public sealed record PostGiven(
             : null;
     }
 
-    public override TreeChange Change(TreeLook look)
+    public override TreeChange Change(TreeContext context)
     {
         var person = Of!.Value;
-        var directory = look.Directory;
+        var directory = context.Directory;
         if (Role is null)
             return new(
                 [],
@@ -139,24 +139,24 @@ public sealed record PostEnded(
     OrganisationId? Outside = null
 ) : TreeEffect
 {
-    public override Text? Refusal(TreeLook look) =>
+    public override Text? Refusal(TreeContext context) =>
         Of is null && (Role is null || Everywhere)
             ? new("Chưa chọn người thôi giữ chức danh.", "Choose the person who is leaving the post.")
             : null;
 
-    public override TreeChange Change(TreeLook look)
+    public override TreeChange Change(TreeContext context)
     {
         var posts = Everywhere
-            ? look.Directory.AllPostsOf(Of!.Value).Where(post => post.Role != Roles.Administrator)
-            : look.Directory.AllPostsAt(Place);
-        var seats = Everywhere ? look.Directory.AllSeats : look.Directory.SeatsAt(Place);
+            ? context.Directory.AllPostsOf(Of!.Value).Where(post => post.Role != Roles.Administrator)
+            : context.Directory.AllPostsAt(Place);
+        var seats = Everywhere ? context.Directory.AllSeats : context.Directory.SeatsAt(Place);
         return new(
             [],
             [
                 .. posts
                     .Where(post =>
                         (Of is null || post.Person == Of)
-                        && IsLeft(post.Organisation, look)
+                        && IsLeft(post.Organisation, context)
                         && (Role is null ? Body is null : post.Role == Role)
                         && post.IsOpenAt(From)
                     )
@@ -169,7 +169,7 @@ public sealed record PostEnded(
                     .. seats
                         .Where(seat =>
                             seat.Person == Of
-                            && IsLeft(seat.Organisation, look)
+                            && IsLeft(seat.Organisation, context)
                             && (Body is null || seat.Body == Body)
                             && seat.IsOpenAt(From)
                         )
@@ -178,10 +178,10 @@ public sealed record PostEnded(
         );
     }
 
-    private bool IsLeft(OrganisationId organisation, TreeLook look) =>
+    private bool IsLeft(OrganisationId organisation, TreeContext context) =>
         Outside is not { } cell
-        || look.Directory.Find(cell) is null
-        || !look.Directory.IsWithin(cell, organisation, look.Today);
+        || context.Directory.Find(cell) is null
+        || !context.Directory.IsWithin(cell, organisation, context.Today);
 }
 
 /// <summary>Somebody on a roster.</summary>
@@ -199,16 +199,16 @@ public sealed record SeatsSet(
     /// <summary>In place of rows, or of the holder of a post: as it was before the last election.</summary>
     public const string Former = "former";
 
-    public override Text? Refusal(TreeLook look) =>
-        look.Directory.Bodies.IsKnown(Body) ? null : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
+    public override Text? Refusal(TreeContext context) =>
+        context.Directory.Bodies.IsKnown(Body) ? null : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
 
-    public override TreeChange Change(TreeLook look)
+    public override TreeChange Change(TreeContext context)
     {
         ImmutableArray<Elected> roster = Rows.IsDefault ? [] : [.. Rows.DistinctBy(seat => seat.Member)];
-        var open = look.Directory.SeatsAt(Place).Where(seat => seat.Body == Body && seat.IsOpenAt(From)).ToArray();
+        var open = context.Directory.SeatsAt(Place).Where(seat => seat.Body == Body && seat.IsOpenAt(From)).ToArray();
         // a seat that was entered with the last day of its term goes on if its holder is elected again
         var renewed = open.Where(seat =>
-            seat.Covers(From) && seat.To >= look.Today && roster.Any(elected => elected.Member == seat.Person)
+            seat.Covers(From) && seat.To >= context.Today && roster.Any(elected => elected.Member == seat.Person)
         );
         return new(
             [],

@@ -1,6 +1,6 @@
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
 
@@ -10,7 +10,7 @@ namespace Procedures.Papers;
 /// The templates of printed papers and their shared parts: <c>{ "html": text, "vi": name, "en"? }</c>.
 /// A paper uses the template that is valid on the paper's date.
 /// </summary>
-public sealed class TemplateKind : OwnKind
+public sealed class TemplateKind : OverrideKind
 {
     public const string Kind = "template",
         Html = "html";
@@ -25,14 +25,14 @@ public sealed class TemplateKind : OwnKind
     public override Text New => new("Thêm mẫu văn bản", "Add a template");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files)
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files)
     {
         var names = NamesIn(files);
         return files.Templates.ToDictionary(
             template => template.Key,
             template =>
                 ImmutableArray.Create(
-                    new Stretch(
+                    new ContentPeriod(
                         null,
                         null,
                         Content(template.Value, names.GetValueOrDefault(template.Key) ?? new(template.Key))
@@ -55,9 +55,9 @@ public sealed class TemplateKind : OwnKind
     public override Text NameOf(string key, JsonElement content) => NameIn(content) ?? new(key);
 
     /// <summary>Returns the beginning of the paper's text, with the names of its merge fields.</summary>
-    public override Text Words(string key, JsonElement content, OwnLook look)
+    public override Text Words(string key, JsonElement content, OverrideContext context)
     {
-        var words = string.Join(' ', ReaderOf(key, look).ParagraphsOf(TextOf(content)));
+        var words = string.Join(' ', ReaderOf(key, context).ParagraphsOf(TextOf(content)));
         if (words.Length <= MaxSummaryLength)
             return new(words);
         var lastSpace = words.LastIndexOf(' ', MaxSummaryLength);
@@ -65,9 +65,9 @@ public sealed class TemplateKind : OwnKind
     }
 
     /// <summary>Quotes the paragraphs that differ, because most versions begin alike.</summary>
-    public override IEnumerable<Text> Changes(string key, JsonElement before, JsonElement after, OwnLook look)
+    public override IEnumerable<Text> Changes(string key, JsonElement before, JsonElement after, OverrideContext context)
     {
-        var reader = ReaderOf(key, look);
+        var reader = ReaderOf(key, context);
         var oldText = reader.ParagraphsOf(TextOf(before));
         var newText = reader.ParagraphsOf(TextOf(after));
         return
@@ -77,9 +77,9 @@ public sealed class TemplateKind : OwnKind
         ];
     }
 
-    private static ReadableText ReaderOf(string key, OwnLook look)
+    private static ReadableText ReaderOf(string key, OverrideContext context)
     {
-        foreach (var definition in look.Drawn)
+        foreach (var definition in context.Drawn)
             if (definition.Papers.FirstOrDefault(paper => paper.Template == key) is { } paper)
                 return new((definition, paper));
         return new(null);
@@ -87,7 +87,7 @@ public sealed class TemplateKind : OwnKind
 
     public override string LongText(JsonElement content) => TextOf(content);
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
         [
             .. now is null
                 ?
@@ -106,7 +106,7 @@ public sealed class TemplateKind : OwnKind
             new(Html, FieldType.LongText, new("Nội dung mẫu", "Text")) { Required = true },
         ];
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look) => new() { [Html] = TextOf(now) };
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context) => new() { [Html] = TextOf(now) };
 
     /// <summary>Makes the key from the name. A name with the prefix of shared parts creates a part that other templates can include.</summary>
     public override string KeyOf(JsonElement typed) =>
@@ -116,10 +116,10 @@ public sealed class TemplateKind : OwnKind
 
     private const string SharedPart = "phan-chung-";
 
-    public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
     {
         var text = NormaliseLines(Value.GetValue(typed, Html).Print());
-        var faults = Faults(key, text, look);
+        var faults = Faults(key, text, context);
         if (!faults.IsEmpty)
             return new(null, [.. faults.Take(MaxFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
         var oldName = now is { } known ? NameIn(known) : null;
@@ -129,18 +129,18 @@ public sealed class TemplateKind : OwnKind
     /// <summary>Further faults are shown after these are fixed.</summary>
     private const int MaxFaultsShown = 10;
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look) =>
-        Faults(key, TextOf(content), look) is [var first, ..] ? first.Sentence : null;
+    public override Text? Fault(string key, JsonElement content, OverrideContext context) =>
+        Faults(key, TextOf(content), context) is [var first, ..] ? first.Sentence : null;
 
     /// <summary>
     /// Returns all faults of a proposed template text: bad marks, bad parts, fields that its papers lack, and content that no paper may
     /// have.
     /// </summary>
-    public static ImmutableArray<TemplateFault> Faults(string key, string text, OwnLook look)
+    public static ImmutableArray<TemplateFault> Faults(string key, string text, OverrideContext context)
     {
         if (string.IsNullOrWhiteSpace(text))
             return [new(1, "mẫu chưa có nội dung.", "the template is empty.")];
-        var texts = TemplateTexts.On(look.Shipped, look.Layer, look.Today).With(key, text);
+        var texts = TemplateTexts.On(context.Shipped, context.Layer, context.Today).With(key, text);
         if (TemplateLimits.Fault(texts, key) is { } limit)
             return [limit];
         var template = PaperTemplate.Read(text);
@@ -149,11 +149,11 @@ public sealed class TemplateKind : OwnKind
             .. template
                 .Faults.Concat(TemplateHtml.Faults(text))
                 .Concat(template.Faults.IsEmpty && texts.Fault(key) is { } fault ? [fault] : [])
-                .Concat(UnknownFields(key, template, texts, look))
+                .Concat(UnknownFields(key, template, texts, context))
                 .DistinctBy(fault => fault.Vi)
                 .OrderBy(fault => fault.Line),
         ];
-        return faults.IsEmpty && look.CompileTemplate(texts, key) is { } uncompiled ? [uncompiled] : faults;
+        return faults.IsEmpty && context.CompileTemplate(texts, key) is { } uncompiled ? [uncompiled] : faults;
     }
 
     /// <summary>Reports merge fields that a paper which uses the template does not have.</summary>
@@ -161,7 +161,7 @@ public sealed class TemplateKind : OwnKind
         string key,
         PaperTemplate template,
         TemplateTexts texts,
-        OwnLook context
+        OverrideContext context
     ) =>
         from use in UsesOf(key, texts, context.Drawn)
         from place in template.Places
@@ -204,15 +204,15 @@ public sealed class TemplateKind : OwnKind
     /// <summary>Whether a text has only the tags of a paper's layout: no script, picture, link or style.</summary>
     public static bool IsPlainHtml(string text) => TemplateHtml.Faults(text).IsEmpty;
 
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
-        drawing
+    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+        graph
             .Papers.Where(paper => paper.Paper.Template == key && paper.Paper.Html is null)
             .Select(paper => new UsedAt(paper.Node, paper.Paper.Name));
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) =>
         name.EndsWith(".html", StringComparison.OrdinalIgnoreCase)
         && Path.GetFileNameWithoutExtension(name) is { Length: > 0 } key
-            ? new Dictionary<string, ImmutableArray<Stretch>>
+            ? new Dictionary<string, ImmutableArray<ContentPeriod>>
             {
                 [key] =
                 [

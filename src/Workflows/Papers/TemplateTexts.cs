@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Papers;
 
@@ -12,12 +12,12 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     /// <summary>Caches the parsed form of a text for as long as the text is in memory.</summary>
     private static readonly ConditionalWeakTable<string, PaperTemplate> ParseCache = [];
 
-    public static TemplateTexts On(Shipped shipped, OwnLayer layer, DateOnly day) =>
+    public static TemplateTexts On(Shipped shipped, OverrideSet overrides, DateOnly day) =>
         new(
             shipped.Templates,
-            layer
+            overrides
                 .Keys(TemplateKind.Kind)
-                .Select(key => (Key: key, layer.Find(TemplateKind.Kind, key, day)?.Content))
+                .Select(key => (Key: key, overrides.Find(TemplateKind.Kind, key, day)?.Content))
                 .Where(own => own.Content is not null)
                 .ToImmutableDictionary(own => own.Key, own => TemplateKind.TextOf(own.Content!.Value))
         );

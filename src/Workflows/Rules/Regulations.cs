@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Rules;
 
@@ -33,7 +33,7 @@ public sealed class Regulations
     /// <param name="FirstLater">the index of the first generation that replaces this one</param>
     private sealed record Place(Generation Named, Generation[] Generations, int FirstLater);
 
-    private Regulations(Generation[][] regulations, IReadOnlyList<OwnEditionHistory> own)
+    private Regulations(Generation[][] regulations, IReadOnlyList<UploadedEditionHistory> own)
     {
         this.regulations = regulations;
         foreach (var generations in regulations)
@@ -65,9 +65,9 @@ public sealed class Regulations
         );
 
     /// <summary>Adds the office's editions. For a shipped edition, the office's first day counts.</summary>
-    public Regulations Over(OwnLayer layer)
+    public Regulations Over(OverrideSet overrides)
     {
-        var own = OwnEdition.List(layer);
+        var own = UploadedEdition.List(overrides);
         if (own.Count == 0)
             return this;
         var all = regulations.Select(generations => generations.ToList()).ToList();

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Diagnostics.CodeAnalysis;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Rules;
 
@@ -10,7 +10,7 @@ public sealed class RuleBook
     // newest first, so that the first value that has begun by the day is the one that counts
     private readonly FrozenDictionary<(string Id, string Scope), ImmutableArray<RuleValue>> values;
     private readonly FrozenDictionary<string, RuleValue> valuesByRecordedId;
-    private readonly OwnLayer overrides;
+    private readonly OverrideSet overrides;
 
     private RuleBook(IEnumerable<RuleValue> all, Regulations? regulations = null)
     {
@@ -23,11 +23,11 @@ public sealed class RuleBook
             );
         foreach (var group in values.Values)
             ThrowIfOverlapping(group);
-        overrides = OwnLayer.Empty;
+        overrides = OverrideSet.Empty;
         valuesByRecordedId = All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded);
     }
 
-    private RuleBook(RuleBook shipped, OwnLayer overrides)
+    private RuleBook(RuleBook shipped, OverrideSet overrides)
     {
         values = shipped.values;
         Regulations = shipped.Regulations.Over(overrides);
@@ -75,8 +75,8 @@ public sealed class RuleBook
 
     /// <summary>Returns the book with the office's overrides. Where an override applies, it replaces the shipped value.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public RuleBook Over(OwnLayer layer) =>
-        layer.Keys(RuleOverride.Kind).Any() || layer.Keys(OwnEdition.Kind).Any() ? new(this, layer) : this;
+    public RuleBook Over(OverrideSet layer) =>
+        layer.Keys(RuleOverride.Kind).Any() || layer.Keys(UploadedEdition.Kind).Any() ? new(this, layer) : this;
 
     /// <summary>Returns the book in which these yes-or-no rules have the given values on every day.</summary>
     /// <exception cref="FormatException">An id is not that of such a rule.</exception>
@@ -112,9 +112,9 @@ public sealed class RuleBook
     /// <summary>
     /// Returns the value in force on a date. A provincial value takes precedence over the national one.
     /// </summary>
-    /// <exception cref="UnknownRule">No value holds on that day.</exception>
+    /// <exception cref="RuleNotInForce">No value holds on that day.</exception>
     public RuleValue GetValue(string id, DateOnly on, string? province = null) =>
-        TryAt(id, on, out var value, province) ? value : throw new UnknownRule(id, on);
+        TryAt(id, on, out var value, province) ? value : throw new RuleNotInForce(id, on);
 
     public bool TryAt(string id, DateOnly on, [NotNullWhen(true)] out RuleValue? value, string? province = null)
     {

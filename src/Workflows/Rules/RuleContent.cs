@@ -18,7 +18,7 @@ namespace Procedures.Rules;
 [JsonDerivedType(typeof(ListRule), "list")]
 [JsonDerivedType(typeof(DateRule), "date")]
 [JsonDerivedType(typeof(ExtensionRule), "extension")]
-[JsonDerivedType(typeof(LadderRule), "ladder")]
+[JsonDerivedType(typeof(ReminderScheduleRule), "ladder")]
 [JsonDerivedType(typeof(CapRule), "cap")]
 [JsonDerivedType(typeof(GradesRule), "grades")]
 [JsonDerivedType(typeof(BandsRule), "bands")]
@@ -104,7 +104,7 @@ public sealed record ExtensionRule(Duration AtMost, int Times, string By) : Rule
 }
 
 /// <summary>A reminder schedule, which files call a ladder.</summary>
-public sealed record LadderRule(Ladder Ladder) : RuleContent
+public sealed record ReminderScheduleRule(ReminderSchedule Ladder) : RuleContent
 {
     internal override RuleForm Form => RuleForms.Ladder;
 }

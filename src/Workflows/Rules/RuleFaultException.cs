@@ -14,7 +14,7 @@ public abstract class RuleFaultException : Exception
 }
 
 /// <summary>No value of this rule holds on this day. The rule is misspelt, or the day lies before the oldest text that we know.</summary>
-public sealed class UnknownRule(string ruleId, DateOnly on)
+public sealed class RuleNotInForce(string ruleId, DateOnly on)
     : RuleFaultException(
         new(
             $"Chưa có giá trị của quy định “{ruleId}” cho ngày {on.Print()}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung quy định.",

@@ -1,12 +1,12 @@
 using Procedures.Checks;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
 
 namespace Procedures.Rules;
 
 /// <summary>Rule values: numbers with units, shares, lists, grades, criteria, gates, reminder schedules, each by its own <see cref="RuleForm"/>.</summary>
-internal sealed class RuleKind : OwnKind
+internal sealed class RuleKind : OverrideKind
 {
     private const string Vi = "sentence",
         En = "sentenceEn",
@@ -19,10 +19,10 @@ internal sealed class RuleKind : OwnKind
     public override ImmutableArray<FieldOption> Variants =>
         [.. RuleForms.ForNew.Select(form => new FieldOption(form.Id, form.Form.Name))];
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
         Stretches(files.Rules.All);
 
-    private static Dictionary<string, ImmutableArray<Stretch>> Stretches(IEnumerable<RuleValue> values) =>
+    private static Dictionary<string, ImmutableArray<ContentPeriod>> Stretches(IEnumerable<RuleValue> values) =>
         values
             .GroupBy(value => RuleOverride.Key(value.Id, value.Scope))
             .ToDictionary(
@@ -30,7 +30,7 @@ internal sealed class RuleKind : OwnKind
                 group =>
                     group
                         .OrderBy(value => value.From)
-                        .Select(value => new Stretch(value.From, value.To, RuleOverride.From(value).ToJson())
+                        .Select(value => new ContentPeriod(value.From, value.To, RuleOverride.From(value).ToJson())
                         {
                             Basis = value.Basis,
                             State = value.State,
@@ -44,7 +44,7 @@ internal sealed class RuleKind : OwnKind
         return new(rule.Vi, rule.En);
     }
 
-    public override Text Words(string key, JsonElement content, OwnLook look) => NameOf(key, content);
+    public override Text Words(string key, JsonElement content, OverrideContext context) => NameOf(key, content);
 
     public override Text? Short(string key, JsonElement content) =>
         RuleOverride.Read(content) is { ShortVi: { } own } rule
@@ -55,13 +55,13 @@ internal sealed class RuleKind : OwnKind
 
     public override string? NoteOf(JsonElement content) => RuleOverride.Read(content).Note;
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look)
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context)
     {
         var rule = now is { } content ? RuleOverride.Read(content) : null;
         var form = rule?.Content.Form ?? FormOf(key);
         return
         [
-            .. form.Fields(rule?.Content, new(look.Rules, look.Today, look.Known.Roles)),
+            .. form.Fields(rule?.Content, new(context.Rules, context.Today, context.Known.Roles)),
             new(Vi, FieldType.LongText, new("Quy định này nói gì", "Rule text"))
             {
                 Required = true,
@@ -90,7 +90,7 @@ internal sealed class RuleKind : OwnKind
         ];
     }
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look)
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
     {
         var rule = RuleOverride.Read(now);
         var form = rule.Content.Form.Fill(rule.Content);
@@ -101,9 +101,9 @@ internal sealed class RuleKind : OwnKind
         return form;
     }
 
-    public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
     {
-        var input = new RuleInput(typed);
+        var input = new RuleFormValues(typed);
         var before = now is { } content ? RuleOverride.Read(content) : null;
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         RuleContent newContent;
@@ -150,18 +150,18 @@ internal sealed class RuleKind : OwnKind
 
     public override string KeyOf(JsonElement typed)
     {
-        var form = new RuleInput(typed);
+        var form = new RuleFormValues(typed);
         return RecordForm.KeyOf(form) ?? $"own.{Slug.Create(form.TextOf(Vi) ?? "", [])}";
     }
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look)
+    public override Text? Fault(string key, JsonElement content, OverrideContext context)
     {
         try
         {
             var rule = RuleOverride.Read(content);
             // workflows expect a certain kind of content, so a share can never become a number of days
             return
-                look.Rules.All.FirstOrDefault(value => value.Id == RuleOverride.IdOf(key).Id) is { } known
+                context.Rules.All.FirstOrDefault(value => value.Id == RuleOverride.IdOf(key).Id) is { } known
                 && known.Content.GetType() != rule.Content.GetType()
                 ? new(
                     $"Quy định này là “{known.Content.Form.Name.Vi}”, không phải “{rule.Content.Form.Name.Vi}”.",
@@ -181,28 +181,28 @@ internal sealed class RuleKind : OwnKind
     /// <summary>
     /// Also finds indirect uses through another rule or the competence table, such as the base of a vote or the competent body's threshold.
     /// </summary>
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key)
+    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key)
     {
         var id = RuleOverride.IdOf(key).Id;
-        var named = drawing.Facts.Rules?.WithDependents(id) ?? [id];
-        foreach (var use in drawing.NamedRules.Where(use => named.Contains(use.Rule)))
+        var named = graph.Facts.Rules?.WithDependents(id) ?? [id];
+        foreach (var use in graph.NamedRules.Where(use => named.Contains(use.Rule)))
             yield return new(
                 use.Node,
                 use.Path.EndsWith(".grounds", StringComparison.Ordinal)
-                    ? drawing
+                    ? graph
                         .Papers.FirstOrDefault(paper => paper.Node == use.Node && use.Path == $"{paper.Path}.grounds")
                         .Paper?.Name
                     : null
             );
-        if (drawing.Facts.Competence?.RulesOf(drawing.Definition.Matter).Any(named.Contains) != true)
+        if (graph.Facts.Competence?.RulesOf(graph.Definition.Matter).Any(named.Contains) != true)
             yield break;
-        foreach (var (node, _) in drawing.Uses.Where(use => use.Use is MatterUse))
+        foreach (var (node, _) in graph.Uses.Where(use => use.Use is MatterUse))
             yield return new(node.Id);
     }
 
     public override string? CountsBy(string key) => RuleOverride.IdOf(key).Id;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) =>
         name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
         && JsonElement.Parse(text) is { ValueKind: JsonValueKind.Object } file
         && file.TryGetProperty("rules", out _)

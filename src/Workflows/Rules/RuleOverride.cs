@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Rules;
 
@@ -26,9 +26,9 @@ internal sealed record RuleOverride(
             : (key, RuleValue.Country);
 
     /// <summary>Returns the version that distinguishes the values of one rule.</summary>
-    private static string Version(OwnEntry entry) => string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
+    private static string Version(OverrideEntry entry) => string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
 
-    public static string Recorded(OwnEntry entry) => $"{IdOf(entry.Key).Id}@{Version(entry)}";
+    public static string Recorded(OverrideEntry entry) => $"{IdOf(entry.Key).Id}@{Version(entry)}";
 
     /// <exception cref="FormatException">The content is not a rule value.</exception>
     public static RuleOverride Read(JsonElement content)
@@ -44,7 +44,7 @@ internal sealed record RuleOverride(
         }
     }
 
-    public static RuleValue Value(OwnEntry entry)
+    public static RuleValue Value(OverrideEntry entry)
     {
         var (id, scope) = IdOf(entry.Key);
         var rule = Read(entry.Content!.Value);

@@ -54,7 +54,7 @@ public sealed record RuleValue(
     public ExtensionRule Extension => ContentAs<ExtensionRule>();
 
     [JsonIgnore]
-    public Ladder Ladder => ContentAs<LadderRule>().Ladder;
+    public ReminderSchedule Ladder => ContentAs<ReminderScheduleRule>().Ladder;
 
     [JsonIgnore]
     public CapRule Cap => ContentAs<CapRule>();

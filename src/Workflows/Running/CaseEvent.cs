@@ -21,7 +21,7 @@ namespace Procedures.Running;
 [JsonDerivedType(typeof(Lapsed), "lapsed")]
 [JsonDerivedType(typeof(Disclosed), "disclosed")]
 [JsonDerivedType(typeof(ClassEased), "class-eased")]
-[JsonDerivedType(typeof(CircleChanged), "circle-changed")]
+[JsonDerivedType(typeof(AccessListChanged), "circle-changed")]
 [JsonDerivedType(typeof(PaperIssued), "paper-issued")]
 [JsonDerivedType(typeof(DeadlineChanged), "deadline-changed")]
 [JsonDerivedType(typeof(DeadlineAttached), "deadline-attached")]
@@ -117,14 +117,14 @@ public sealed record CaseEntry(
     /// </summary>
     internal static CaseState Close(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
     {
-        var changesCase = events.Any(@event => @event is not (Reminded or CommentAdded or TalkEvent or CircleChanged));
+        var changesCase = events.Any(@event => @event is not (Reminded or CommentAdded or ColleagueEvent or AccessListChanged));
         var keepsLast = !changesCase || state.Last?.Event == number || events.Any(@event => @event is TakeBackKept);
         var last = keepsLast ? state.Last : null;
         var migration = !changesCase || state.Migration?.Entry == number ? state.Migration : null;
         return state with { Version = number, Last = last, Migration = migration, Scopes = ScopesWithTokens(state) };
     }
 
-    private static ImmutableSortedDictionary<int, Scope> ScopesWithTokens(CaseState state)
+    private static ImmutableSortedDictionary<int, BranchScope> ScopesWithTokens(CaseState state)
     {
         if (state.Scopes.IsEmpty)
             return state.Scopes;

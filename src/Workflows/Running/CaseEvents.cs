@@ -53,7 +53,7 @@ public sealed record CaseOpened(
             OpenedAt = At,
             EventDate = At.Day,
             Parent = Parent,
-            Circle = HasCircle ? CircleChanged.NoCircle : null,
+            Circle = HasCircle ? AccessListChanged.NoCircle : null,
             Dossier = EmptyDossiers.Get(Dossier),
         };
 
@@ -78,7 +78,7 @@ public sealed record TokenConsumed(int Token) : CaseEvent
 }
 
 /// <summary>A fork has started its branches. Scopes without tokens are removed at the end of each entry.</summary>
-public sealed record ScopeOpened(Scope Scope) : CaseEvent
+public sealed record ScopeOpened(BranchScope Scope) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
         @case with
@@ -653,7 +653,7 @@ public sealed record CaseMigrated(
             DefinitionVersion = To,
             RanOn = (@case.RanOn ?? []).Add(From),
             Class = Class,
-            Circle = HasCircle ? @case.Circle ?? CircleChanged.NoCircle : @case.Circle,
+            Circle = HasCircle ? @case.Circle ?? AccessListChanged.NoCircle : @case.Circle,
             Last = null,
             Migration = new Migration(@case.Version + 1, From),
             Scopes = @case.Scopes.SetItems(

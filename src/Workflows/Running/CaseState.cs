@@ -52,7 +52,7 @@ public sealed record CaseState
     public int LastId { get; init; }
 
     public ImmutableSortedDictionary<int, Token> Tokens { get; init; } = ImmutableSortedDictionary<int, Token>.Empty;
-    public ImmutableSortedDictionary<int, Scope> Scopes { get; init; } = ImmutableSortedDictionary<int, Scope>.Empty;
+    public ImmutableSortedDictionary<int, BranchScope> Scopes { get; init; } = ImmutableSortedDictionary<int, BranchScope>.Empty;
 
     /// <summary>Open work items only; what is done lives in the events.</summary>
     public ImmutableSortedDictionary<int, WorkItem> WorkItems { get; init; } =
@@ -71,10 +71,10 @@ public sealed record CaseState
     public ImmutableSortedSet<string>? Disclosed { get; init; }
 
     /// <summary>The people with access to the case, now or later; null: the workflow does not define them.</summary>
-    public ImmutableSortedDictionary<int, Knower>? Circle { get; init; }
+    public ImmutableSortedDictionary<int, AccessGrant>? Circle { get; init; }
 
     /// <summary>Whether this is an inspection or disciplinary review: a restricted case that is not about personnel.</summary>
-    internal bool IsReview => Class.IsNeedToKnow() && Circle?.Values.Any(row => row.As == Knower.Keeps) != true;
+    internal bool IsReview => Class.IsNeedToKnow() && Circle?.Values.Any(row => row.As == AccessGrant.Keeps) != true;
     public ImmutableSortedDictionary<string, DossierState> Dossier { get; init; } =
         ImmutableSortedDictionary<string, DossierState>.Empty;
 
@@ -252,7 +252,7 @@ public sealed record Token(int Id, string Node, int Scope, string? From, string?
 }
 
 /// <summary>The parallel branches of one fork, or of one port with several lines.</summary>
-public sealed record Scope(int Id, int Parent, string Fork);
+public sealed record BranchScope(int Id, int Parent, string Fork);
 
 /// <summary>A task: something that a person has to do.</summary>
 public sealed record WorkItem
@@ -520,7 +520,7 @@ public sealed record Deadline
     public ImmutableArray<int>? Remind { get; init; }
 
     /// <summary>In place of a preset reminder schedule: the workflow's own rows, as <see cref="StepDeadline.Schedule"/>.</summary>
-    public ImmutableArray<LadderRung>? Schedule { get; init; }
+    public ImmutableArray<ScheduledReminder>? Schedule { get; init; }
     internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
     public required DateOnly Start { get; init; }
     public required DateOnly Due { get; init; }

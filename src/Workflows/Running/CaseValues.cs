@@ -333,8 +333,8 @@ internal sealed class CaseValues(
         record.State == MemberStates.Deceased
             ? MemberTimeline
                 .From(run.Facts.RowsOf(record.Id), run.Now)
-                .Stretches.Where(stretch => stretch.Record.State == MemberStates.Deceased)
-                .Min(stretch => (DateOnly?)stretch.From)
+                .Stretches.Where(period => period.Record.State == MemberStates.Deceased)
+                .Min(period => (DateOnly?)period.From)
             : null;
 
     private DateOnly? StartOfYears(MemberRecord record)

@@ -57,7 +57,7 @@ public static class Engine
             ObjectToPaperEntry objection => run.PaperEntries.RecordObjection(objection),
             AskColleague ask => run.ColleagueQuestions.Ask(ask),
             AnswerQuestion answer => run.ColleagueQuestions.Answer(answer),
-            CloseRequest close => run.ColleagueQuestions.Close(close),
+            ClosePaperRequest close => run.ColleagueQuestions.Close(close),
             WithdrawQuestion withdraw => run.ColleagueQuestions.Withdraw(withdraw),
             // a span that outlives the case (the time to complain) is recounted too
             RecountDeadlines recount => run.Deadlines.Recount(recount),

@@ -68,7 +68,7 @@ internal sealed partial class Run
     internal CorrectionCheck CorrectionCheck => field ??= new(this);
     internal CorrectedDates CorrectedDates => field ??= new(this);
 
-    internal Talk ColleagueQuestions => field ??= new(this);
+    internal ColleagueQuestions ColleagueQuestions => field ??= new(this);
 
     internal Undoing Undoing => field ??= new(this);
     internal BulkClosing BulkClosing => field ??= new(this);

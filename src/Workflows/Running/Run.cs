@@ -74,7 +74,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     }
 
     /// <summary>Ends the decision with this event alone. Its entry is hidden from most readers, so it must hold nothing that they need.</summary>
-    internal Accepted AcceptOnly(TalkEvent talk)
+    internal Accepted AcceptOnly(ColleagueEvent talk)
     {
         Emit(talk);
         return Close(new Answer(null, null));

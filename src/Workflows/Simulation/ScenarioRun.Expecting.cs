@@ -351,7 +351,7 @@ public sealed partial class ScenarioRun
         && (
             expected.To is not { } posts
             || posts
-                .Select(post => post == "helper" ? ground.Helper!.Value : Post(post).Person!.Value)
+                .Select(post => post == "helper" ? setting.Helper!.Value : Post(post).Person!.Value)
                 .ToHashSet()
                 .SetEquals(mail.To.Select(to => to.Person))
         );
@@ -490,7 +490,7 @@ public sealed partial class ScenarioRun
             compare.Same(
                 new(["headcount"], "the headcount", "Số đảng viên của chi bộ"),
                 members,
-                Province.Register.Roll(ground.Cell, Province.Today, Province.Now).Count(member => !member.TemporaryHere)
+                Province.Register.Roll(setting.Cell, Province.Today, Province.Now).Count(member => !member.TemporaryHere)
             );
         if (expected.Base is { } @base)
         {

@@ -10,7 +10,7 @@ public sealed partial class ScenarioRun
     {
         var name = record.Of?.TrimStart('@');
         var isOfPerson = name is null
-            ? ground.Subject is not null
+            ? setting.Subject is not null
             : name == "helper"
                 || name.StartsWith("official-", StringComparison.Ordinal)
                 || name.StartsWith("person-", StringComparison.Ordinal);
@@ -19,7 +19,7 @@ public sealed partial class ScenarioRun
             : CaseJson.Empty;
         var row = new RegisterRecord(0, record.Record, record.From, record.To, values);
         if (isOfPerson)
-            Province.Register.Note(name is null ? ground.Subject : new PersonId(IdOf(name)), null, row);
+            Province.Register.Note(name is null ? setting.Subject : new PersonId(IdOf(name)), null, row);
         else
             Province.Register.Note(null, name is null ? subjectOrganisation : Place(name), row);
     }

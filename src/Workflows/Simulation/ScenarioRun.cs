@@ -12,7 +12,7 @@ public sealed partial class ScenarioRun
     private const int MaxStepsToGo = 200;
 
     private readonly Scenario scenario;
-    private readonly ScenarioGround ground;
+    private readonly ScenarioSetting setting;
     private readonly ScenarioSubject subject;
     private readonly Definition? definitionUnderTest;
     private ScenarioComparison compare;
@@ -32,22 +32,22 @@ public sealed partial class ScenarioRun
     private ScenarioRun(
         Scenario scenario,
         ScenarioCase variant,
-        ScenarioGround ground,
+        ScenarioSetting setting,
         IEnumerable<Definition> definitions,
         bool checksReplay,
         CancellationToken cancel
     )
     {
         this.scenario = scenario;
-        this.ground = ground;
+        this.setting = setting;
         subject = variant.Given.Subject ?? new ScenarioSubject();
         Definition[] allDefinitions = [.. definitions];
         definitionUnderTest = allDefinitions.FirstOrDefault(definition => definition.Id == scenario.Procedure);
         isAboutOrganisation = definitionUnderTest?.SubjectKind == Subject.OrganisationKind;
-        opener = OpenerOf(ground.Earlier ?? definitionUnderTest);
+        opener = OpenerOf(setting.Earlier ?? definitionUnderTest);
         Province = new SimulatedProvince(
-            ground.Scene,
-            allDefinitions.Select(definition => definition.Id == ground.Earlier?.Id ? ground.Earlier : definition),
+            setting.Scene,
+            allDefinitions.Select(definition => definition.Id == setting.Earlier?.Id ? setting.Earlier : definition),
             Instant.StartOf(variant.Given.Clock) + TimeSpan.FromHours(8),
             cancel
         )
@@ -59,7 +59,7 @@ public sealed partial class ScenarioRun
         var named = subject.Organisation ?? (isOnlyForProvince ? Places.Province : null);
         subjectOrganisation = named is { } place
             ? Place(place) ?? throw new FormatException($"“{place}” is not a place in the scene")
-            : ground.Cell;
+            : setting.Cell;
         Province.Recurring = (scenario.Procedure, subjectOrganisation);
         foreach (var record in variant.Given.Records ?? [])
             AddRecord(record);
@@ -94,7 +94,7 @@ public sealed partial class ScenarioRun
             : Run(
                 scenario,
                 variant,
-                ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables),
+                ScenarioSetting.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables),
                 definitions
             );
 
@@ -104,13 +104,13 @@ public sealed partial class ScenarioRun
     public static ScenarioRun Run(
         Scenario scenario,
         ScenarioCase variant,
-        ScenarioGround ground,
+        ScenarioSetting setting,
         IEnumerable<Definition> definitions,
         bool checksReplay = true,
         CancellationToken cancel = default
     )
     {
-        var run = new ScenarioRun(scenario, variant, ground, definitions, checksReplay, cancel);
+        var run = new ScenarioRun(scenario, variant, setting, definitions, checksReplay, cancel);
         foreach (var step in variant.Steps)
         {
             cancel.ThrowIfCancellationRequested();
@@ -122,7 +122,7 @@ public sealed partial class ScenarioRun
             if (!run.waitedInVain)
                 return run;
             var beforeWait = variant with { Steps = variant.Steps[..(run.number - 1)] };
-            return run.BeforeWaiting(Run(scenario, beforeWait, ground, definitions, checksReplay, cancel));
+            return run.BeforeWaiting(Run(scenario, beforeWait, setting, definitions, checksReplay, cancel));
         }
         return run;
     }
@@ -250,7 +250,7 @@ public sealed partial class ScenarioRun
             case "receive":
                 var newcomer = Province.Register.NewPerson();
                 var receivedOn = step.On ?? Province.Today;
-                Province.Register.Add(SceneTree.OfficialRow(newcomer, ground.Cell, receivedOn, Province.Now));
+                Province.Register.Add(SceneTree.OfficialRow(newcomer, setting.Cell, receivedOn, Province.Now));
                 break;
             default:
                 decision = Province.Handle(Current, CommandOf(step));
@@ -265,14 +265,14 @@ public sealed partial class ScenarioRun
         var ofOrganisation = other is null ? isAboutOrganisation : other.SubjectKind == Subject.OrganisationKind;
         var caseSubject =
             ofOrganisation ? new Subject(Subject.OrganisationKind, null, subjectOrganisation, "")
-            : ground.Subject is { } member ? new Subject(Subject.Member, member, null, "")
+            : setting.Subject is { } member ? new Subject(Subject.Member, member, null, "")
             : new Subject(Subject.Applicant, null, null, subject.Name ?? "Người xin vào Đảng 001")
             {
                 Facts = new SubjectFacts { BirthDate = subject.BirthDate },
             };
         var found = Province.Open(
             procedure,
-            ofOrganisation ? subjectOrganisation : ground.Cell,
+            ofOrganisation ? subjectOrganisation : setting.Cell,
             caseSubject,
             By(step) ?? Post(other is null ? opener : OpenerOf(other)),
             step.Data is { } data ? JsonSerializer.SerializeToElement(ResolveNames(data)) : null,
@@ -432,7 +432,7 @@ public sealed partial class ScenarioRun
     private OrganisationId? Place(string of) =>
         of switch
         {
-            _ when ground.Places.TryGetValue(of, out var named) => named,
+            _ when setting.Places.TryGetValue(of, out var named) => named,
             _ when NumberAfter("organisation-", of) is { } id && Province.Organisations.Find(new(id)) is { } real =>
                 real.Id,
             Places.Decider => Competent.Decider,
@@ -444,7 +444,7 @@ public sealed partial class ScenarioRun
         Province.CompetentIn(scenario.Procedure, Home, current?.State.EventDate ?? Province.Today);
 
     private OrganisationId Home =>
-        current?.State.Organisation ?? (subjectOrganisation == default ? ground.Cell : subjectOrganisation);
+        current?.State.Organisation ?? (subjectOrganisation == default ? setting.Cell : subjectOrganisation);
 
     /// <summary>Replaces "@helper", "@official-5" and "@cell" in the data with ids.</summary>
     private JsonNode ResolveNames(JsonElement data) =>
@@ -469,12 +469,12 @@ public sealed partial class ScenarioRun
     private int IdOf(string name)
     {
         if (name == "helper")
-            return (ground.Helper ?? throw new InvalidOperationException("The scene has no mentor.")).Value;
+            return (setting.Helper ?? throw new InvalidOperationException("The scene has no mentor.")).Value;
         if (NumberAfter("person-", name) is { } person)
             return person;
         if (NumberAfter("official-", name) is { } official)
-            return official >= 1 && official <= ground.Officials.Length
-                ? ground.Officials[official - 1].Value
+            return official >= 1 && official <= setting.Officials.Length
+                ? setting.Officials[official - 1].Value
                 : throw new InvalidOperationException($"The cell has no full member number {official}.");
         return (Place(name) ?? throw new InvalidOperationException($"“@{name}” is not a place in the scene.")).Value;
     }

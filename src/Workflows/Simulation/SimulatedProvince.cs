@@ -18,7 +18,7 @@ public sealed record SimulatedScene(
 )
 {
     /// <summary>The people who are loaded. Null if everybody is loaded.</summary>
-    public KnownPeople? Known { get; init; }
+    public LoadedPeople? Known { get; init; }
 
     /// <summary>The province whose rule values override the national ones.</summary>
     public string? Province { get; init; }
@@ -356,9 +356,9 @@ public sealed partial class SimulatedProvince
             string step,
             ImmutableArray<Recipient> to,
             Text? subject,
-            int? rung = null,
+            int? reminder = null,
             DateOnly? due = null
-        ) => mails.Add(new(@case, Today, step, rung, due, to, subject) { Event = @event, State = @case.State });
+        ) => mails.Add(new(@case, Today, step, reminder, due, to, subject) { Event = @event, State = @case.State });
     }
 
     private void Apply(SimulatedCase @case, RegisterEffect effect, string cause)
@@ -373,15 +373,15 @@ public sealed partial class SimulatedProvince
                 record.Replaced
             );
         else if (effect is TreeEffect tree)
-            Organisations = Organisations.With(tree.Change(TreeLook.Create(Organisations, Now)));
+            Organisations = Organisations.With(tree.Change(TreeContext.Create(Organisations, Now)));
     }
 
     private int? RungOf(SimulatedCase @case, CaseState before, Reminded reminded)
     {
         var deadline = before.Deadlines.GetValueOrDefault(reminded.Deadline)
             ?? @case.State.Deadlines.GetValueOrDefault(reminded.Deadline);
-        var ladder = deadline?.Plan.Find(Rules, deadline.Start, scene.Province);
-        return ladder?.ListInOrder(reminded.Due, Calendar).ElementAt(reminded.Rung).Rung.Offset;
+        var schedule = deadline?.Plan.Find(Rules, deadline.Start, scene.Province);
+        return schedule?.ListInOrder(reminded.Due, Calendar).ElementAt(reminded.Rung).Rung.Offset;
     }
 
     /// <summary>Returns another open case that contains the same identity number.</summary>

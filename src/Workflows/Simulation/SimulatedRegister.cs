@@ -15,12 +15,12 @@ public sealed class SimulatedRegister
         PersonId,
         MemberRow[]
     >.Empty;
-    private readonly KnownPeople? known;
+    private readonly LoadedPeople? known;
 
     /// <summary>A cache that copies share until their rows change.</summary>
     private Dictionary<(OrganisationId Cell, DateOnly On, Instant Known), MemberRecord[]> rolls = [];
 
-    internal SimulatedRegister(KnownPeople? known) => this.known = known;
+    internal SimulatedRegister(LoadedPeople? known) => this.known = known;
 
     public IEnumerable<PersonId> Persons => rows.Keys;
 
@@ -143,7 +143,7 @@ public sealed class SimulatedRegister
 }
 
 /// <summary>The people of a real province that a simulation has loaded: whole cells and single persons.</summary>
-public sealed record KnownPeople(ImmutableHashSet<OrganisationId> Cells, ImmutableHashSet<PersonId> Persons);
+public sealed record LoadedPeople(ImmutableHashSet<OrganisationId> Cells, ImmutableHashSet<PersonId> Persons);
 
 /// <summary>The scenario needs a person who is not loaded. The host loads the person or the cell, and runs the scenario again.</summary>
 public sealed class MissingPeopleException : Exception

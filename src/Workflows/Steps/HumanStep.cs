@@ -47,7 +47,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     public ImmutableArray<Part> Parts { get; init; } = [];
     public ImmutableArray<StepDossierLine> Dossier { get; init; } = [];
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
-    public ImmutableArray<Check> Checks { get; init; } = [];
+    public ImmutableArray<OutcomeCheck> Checks { get; init; } = [];
 
     /// <summary>Id of the date field that is the step's event date.</summary>
     public string? EventDate { get; init; }
@@ -122,7 +122,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
 public sealed record StepDossierLine(string Code, ImmutableArray<string> Outcomes);
 
 /// <summary>A condition that must hold before one of the outcomes is taken; else the sentence is shown at the path.</summary>
-public sealed record Check(string Id, ImmutableArray<string> Outcomes, string Path, Condition That, Text Sentence)
+public sealed record OutcomeCheck(string Id, ImmutableArray<string> Outcomes, string Path, Condition That, Text Sentence)
 {
     /// <summary>The sentence is only a warning. It is shown as soon as the field is filled in, and nothing is refused.</summary>
     public bool Warns { get; init; }

@@ -26,7 +26,7 @@ public sealed record StepDeadline(
     public ImmutableArray<int>? Remind { get; init; }
 
     /// <summary>The step's own reminder rows, used instead of a preset reminder schedule and of <see cref="Remind"/>.</summary>
-    public ImmutableArray<LadderRung>? Schedule { get; init; }
+    public ImmutableArray<ScheduledReminder>? Schedule { get; init; }
 
     internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
 

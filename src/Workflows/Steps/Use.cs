@@ -34,7 +34,7 @@ public abstract record Use(string Path)
                         )),
                         .. scores.Before.Select(
                             (before, at) =>
-                                new LookUse($"{path}[{field.Id}].before[#{at}]", [Reference.Path(before)], [])
+                                new ReferenceUse($"{path}[{field.Id}].before[#{at}]", [Reference.Path(before)], [])
                         ),
                     ]
         );
@@ -42,7 +42,7 @@ public abstract record Use(string Path)
     /// <summary>The paths and rules that a term reads.</summary>
     /// <param name="beside">fields that it may name without their step</param>
     public static ImmutableArray<Use> Term(string path, Term? term, ImmutableArray<Field> beside = default) =>
-        term is null ? [] : [new LookUse(path, [.. term.References], beside.IsDefault ? [] : beside)];
+        term is null ? [] : [new ReferenceUse(path, [.. term.References], beside.IsDefault ? [] : beside)];
 
     /// <summary>The paths and rules that a condition reads.</summary>
     public static ImmutableArray<Use> Condition(
@@ -52,7 +52,7 @@ public abstract record Use(string Path)
     ) =>
         condition is null
             ? []
-            : [new LookUse(path, [.. condition.References], beside.IsDefault ? [] : beside) { Asks = condition }];
+            : [new ReferenceUse(path, [.. condition.References], beside.IsDefault ? [] : beside) { Asks = condition }];
 
     /// <summary>The terms of effects on the register.</summary>
     public static ImmutableArray<Use> Effects(
@@ -79,16 +79,16 @@ public abstract record Use(string Path)
 
     /// <summary>With <c>each</c>, the terms and the condition look up their paths in the row first.</summary>
     internal static Use InRows(Use use, string? rows) =>
-        rows is not null && use is LookUse look
-            ? look with
+        rows is not null && use is ReferenceUse context
+            ? context with
             {
-                References = [.. look.References.Select(reference => reference.Inside(rows))],
+                References = [.. context.References.Select(reference => reference.Inside(rows))],
             }
             : use;
 
     /// <summary>The values that a sentence names in braces.</summary>
     public static ImmutableArray<Use> Text(string path, Text? text, ImmutableArray<Field> beside = default) =>
-        text is null ? [] : [new LookUse(path, [.. Merge.References(text)], beside.IsDefault ? [] : beside)];
+        text is null ? [] : [new ReferenceUse(path, [.. Merge.References(text)], beside.IsDefault ? [] : beside)];
 
     /// <summary>An email that the step sends: to whom, and what it says.</summary>
     /// <param name="path">the path of the subject and the text</param>
@@ -108,7 +108,7 @@ public abstract record Use(string Path)
 
     /// <summary>A path of the case: "personnel.nominees".</summary>
     public static ImmutableArray<Use> Value(string path, string? of) =>
-        string.IsNullOrEmpty(of) ? [] : [new LookUse(path, [Reference.Path(of)], [])];
+        string.IsNullOrEmpty(of) ? [] : [new ReferenceUse(path, [Reference.Path(of)], [])];
 
     /// <summary>A path that holds somebody of the register: a field for a member, or the subject.</summary>
     public static ImmutableArray<Use> Member(string path, string? of) =>
@@ -165,7 +165,7 @@ public sealed record EitherUse(string Path, string Named, Type Content) : Use(Pa
 {
     public Use Choose(Definition definition) =>
         definition.Nodes.ContainsKey(Named.Split('.')[0])
-            ? new LookUse(Path, [Reference.Path(Named)], [])
+            ? new ReferenceUse(Path, [Reference.Path(Named)], [])
             : new RuleUse(Path, Named, Content);
 }
 
@@ -174,7 +174,7 @@ public sealed record EitherUse(string Path, string Named, Type Content) : Use(Pa
 public sealed record BallotUse(string Path, string Grades, string Threshold, bool AsksFirst) : Use(Path);
 
 /// <summary>The paths and rules that a term, condition or text reads.</summary>
-public sealed record LookUse(string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Beside)
+public sealed record ReferenceUse(string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Beside)
     : Use(Path)
 {
     /// <summary>The condition that reads the references; null: a term or a text reads them.</summary>

@@ -95,7 +95,7 @@ public sealed record RollMember(
 }
 
 /// <summary>A member who is in the base of a vote.</summary>
-public sealed record CountedMember(PersonId Member, string Name)
+public sealed record VoteBaseMember(PersonId Member, string Name)
 {
     /// <summary>Why the member counts only because they came; null: they count anyway.</summary>
     [JsonIgnore]
@@ -109,7 +109,7 @@ public sealed record ExcludedMember(PersonId Member, string Name, string Reason)
 /// The members from whom a share of votes is calculated. A rule says who they are (<see cref="WhoCounts"/>).
 /// A vote keeps the base that was recorded with it, even if the register is corrected later.
 /// </summary>
-public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableArray<ExcludedMember> Excluded)
+public sealed record VoteBase(ImmutableArray<VoteBaseMember> Counted, ImmutableArray<ExcludedMember> Excluded)
 {
     /// <summary>True for a committee or standing committee: its members are "ủy viên", and written opinions are allowed.</summary>
     public bool Committee { get; init; }
@@ -143,7 +143,7 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         Func<RollMember, bool, string?> reasonFor
     )
     {
-        var counted = ImmutableArray.CreateBuilder<CountedMember>();
+        var counted = ImmutableArray.CreateBuilder<VoteBaseMember>();
         var excluded = ImmutableArray.CreateBuilder<ExcludedMember>();
         var dependsOnWhoCame = false;
         foreach (var member in roll)

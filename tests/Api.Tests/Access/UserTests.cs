@@ -314,7 +314,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var name = (await http.PostAsJsonAsync("/api/users/search", new { q = "bithu.thon1" }).JsonAsync())
             .Items()[0]
             .Text("name");
-        (await FindAsync(Folded.Fold(name))).ShouldContain("bithu.thon1");
+        (await FindAsync(TextFolding.Fold(name))).ShouldContain("bithu.thon1");
     }
 
     private static async Task<int> SomebodyWithoutAccountAsync(HttpClient administrator)

@@ -227,7 +227,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task An_upgrade_folds_a_highland_name_anew_and_keeps_the_words_that_follow_it()
     {
         var @case = await store.OpenAsync("Siu H’Ƀrơi");
-        var number = Folded.Fold(@case.Number);
+        var number = TextFolding.Fold(@case.Number);
         var put = new Statement("update cases set search = $2:text where id = $1:case");
         await store.Store.WriteAsync([put.With(@case.Id, $"{number} siu h’ƀroi chi bo")]);
 
@@ -1138,7 +1138,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         page.Items.Length.ShouldBe(22);
         var name = page.Items[3].Name;
         (
-            await members.ListAsync(store.ScopeOf(Secretary), new MemberFilter(Query: Folded.Fold(name)))
+            await members.ListAsync(store.ScopeOf(Secretary), new MemberFilter(Query: TextFolding.Fold(name)))
         ).Items.ShouldContain(row => row.Name == name);
         (
             await members.ListAsync(

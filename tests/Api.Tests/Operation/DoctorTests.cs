@@ -268,7 +268,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     /// <returns>the check while it was bad</returns>
-    private async Task<Check> ShouldFailAndRecoverAsync(
+    private async Task<HealthFinding> ShouldFailAndRecoverAsync(
         string id,
         Urgency urgency,
         Func<Task> causeFault,

@@ -122,7 +122,7 @@ public abstract class QuarantineTests(StoreUnderTest store) : IAsyncLifetime
 
     private Quarantine NewHost() => new(Store, store.Store, time, NullLogger<Quarantine>.Instance);
 
-    private async Task<Check> CheckAsync() => (await new SetAsideChecks(Store).RunAsync()).Single();
+    private async Task<HealthFinding> CheckAsync() => (await new SetAsideChecks(Store).RunAsync()).Single();
 }
 
 public sealed class SqliteQuarantineTests(SqliteUnderTest store)

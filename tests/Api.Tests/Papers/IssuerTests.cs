@@ -4,7 +4,7 @@ using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 using Procedures.Tests;
 

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.WholeSystem.Walkers;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 using Procedures.Running;
 using Procedures.Simulation;
@@ -19,7 +19,7 @@ internal static class ScenarioPapers
     public static readonly string Folder = Repository.Workflows;
     public static readonly ShippedFiles Files = new(Folder, null);
     public static readonly Citations Citations = new(Files.Shipped.Rules);
-    public static readonly TemplateSet Templates = new TemplateCatalogue(Files.Shipped).On(OwnLayer.Empty, default);
+    public static readonly TemplateSet Templates = new TemplateCatalogue(Files.Shipped).On(OverrideSet.Empty, default);
     private static readonly SimulationTables Tables = new(
         Files.Shipped.Competence,
         Files.Shipped.Rules,
@@ -86,7 +86,7 @@ internal static class ScenarioPapers
         var scenario = Scenario.Read(File.ReadAllText(file));
         foreach (var variant in scenario.Cases)
         {
-            var ground = ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Tables);
+            var ground = ScenarioSetting.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Tables);
             var run = ScenarioRun.Run(scenario, variant, ground, All, checksReplay: false);
             run.Failures.ShouldBeEmpty($"{file}: {variant.Name}");
             if (run.Case is { } open)

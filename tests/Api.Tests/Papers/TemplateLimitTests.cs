@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Shared.Endpoints;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 using Procedures.Tests;
 
@@ -76,7 +76,7 @@ public sealed class TemplateLimitTests(AHost host)
     [Fact]
     public void Every_shipped_template_keeps_the_limits_and_compiles_as_an_offices_own()
     {
-        var texts = host.Get<TemplateCatalogue>().On(OwnLayer.Empty, default).Texts;
+        var texts = host.Get<TemplateCatalogue>().On(OverrideSet.Empty, default).Texts;
         var engine = new TemplateEngine(texts);
         foreach (var name in texts.Names)
             engine.Print(name, new { }).Fault.ShouldBeNull(name);
@@ -122,7 +122,7 @@ public sealed class TemplateLimitTests(AHost host)
         foreach (var (name, html) in templates)
         {
             var content = JsonSerializer.SerializeToElement(new { html, vi = name });
-            var entry = new OwnEntry(++number, TemplateKind.Kind, name, longAgo, null, content)
+            var entry = new OverrideEntry(++number, TemplateKind.Kind, name, longAgo, null, content)
             {
                 Reason = "Thử",
                 ByName = "Quản trị",

@@ -122,7 +122,7 @@ public sealed class WaitingReportTests(AHostWithoutIndexing host) : IClassFixtur
 
     private Task RunAsync(string sql, CaseId id) => host.Get<IDatabase>().WriteAsync([new Statement(sql).With(id)]);
 
-    private async Task<Check> CheckAsync() =>
+    private async Task<HealthFinding> CheckAsync() =>
         (await host.Get<Doctor>().CheckAsync()).Single(check => check.Id == "reports");
 
     private static CaseId IdOf(string id) => new(Guid.Parse(id));

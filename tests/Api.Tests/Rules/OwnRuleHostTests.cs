@@ -10,7 +10,7 @@ using Procedures.Api.Tests.Operation.Faults;
 using Procedures.Api.Tests.Reminders.Timers;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 using Procedures.Tests;
 
@@ -54,7 +54,7 @@ public abstract class OwnRuleHostTests
     {
         var (_, filled) = host.Get<OverrideCommands>()
             .Form(
-                OwnKinds.Find("rule")!,
+                OverrideKinds.Find("rule")!,
                 rule,
                 "",
                 DateOnly.Parse(from, System.Globalization.CultureInfo.InvariantCulture)
@@ -153,7 +153,7 @@ public abstract class OwnRuleHostTests
         var editor = As(host, Roles.Administrator);
         await host.Get<OverrideCommands>()
             .EnterAsync(editor, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
-        var file = OwnFile.Write(host.Get<ReferenceDataCache>().Current.Overrides, "Tỉnh ủy", host.Clock.Today);
+        var file = OverrideFile.Write(host.Get<ReferenceDataCache>().Current.Overrides, "Tỉnh ủy", host.Clock.Today);
 
         await using var commune = await StartAsync();
         var exchange = commune.Get<OverrideExchange>();

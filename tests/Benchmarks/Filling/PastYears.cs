@@ -146,7 +146,7 @@ internal static class PastYears
                 commune,
                 tree.PathAt(cell.Id, today),
                 subject,
-                Folded.Fold($"{number} {subject}"),
+                TextFolding.Fold($"{number} {subject}"),
                 period,
                 openedAt.Milliseconds - original.OpenedAt.Milliseconds,
                 lastSerials.GetValueOrDefault(commune, 1),

@@ -149,7 +149,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             [
                 .. Enumerable
                     .Range(1, members)
-                    .Select(number => new CountedMember(new PersonId(number), $"Đảng viên {number}")),
+                    .Select(number => new VoteBaseMember(new PersonId(number), $"Đảng viên {number}")),
             ],
             []
         );

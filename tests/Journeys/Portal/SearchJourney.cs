@@ -19,7 +19,7 @@ public sealed class SearchJourney(Browser browser, DemoApp app)
 
         await page.Locator("header a[href='/search']").ClickAsync();
         await Assertions.Expect(page.Locator("main [name=q]")).ToBeFocusedAsync();
-        await page.Keyboard.TypeAsync(Folded.Fold(name));
+        await page.Keyboard.TypeAsync(TextFolding.Fold(name));
         await page.Locator("main .ask button").ClickAsync();
         var hit = page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
         await Assertions.Expect(hit).ToBeInViewportAsync();

@@ -239,7 +239,7 @@ public sealed class DefinitionChecksTests
     public void A_join_that_waits_for_an_ended_branch_is_reported_as_starved()
     {
         var bad = WorkflowDocument.Parse(CheckExamples.Read("join-of-dying-branch").GetProperty("bad").GetRawText());
-        Soundness.Walk(new Drawing(bad, CheckFacts.None)).Starved.ShouldBe(["meet"]);
+        Soundness.Walk(new WorkflowGraph(bad, CheckFacts.None)).Starved.ShouldBe(["meet"]);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ internal static class Generations
         from file in Directory.EnumerateFiles(Path.Combine(Shipped.Folder, procedure.Id, "scenarios"))
         let scenario = Scenario.Read(File.ReadAllText(file))
         let given = scenario.Cases[0].Given
-        let ground = ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), Shipped.Tables)
+        let ground = ScenarioSetting.Create(given.Scene ?? new(), given.Subject ?? new(), Shipped.Tables)
         from @case in ScenarioRun
             .Run(scenario, scenario.Cases[0], ground, [procedure], checksReplay: false)
             .Province.Cases

@@ -38,10 +38,10 @@ public sealed class DigestTests
             Every
         );
 
-    private static ToldLine Reported(DigestItem item, Consequence what, string on, string? due = null) =>
+    private static ReportedDeadline Reported(DigestItem item, Consequence what, string on, string? due = null) =>
         new(item.Case, item.Deadline, what, due is null ? item.Due : ShippedRules.Day(due), ShippedRules.Day(on));
 
-    private static DigestLine? Line(DigestItem item, string today, params ToldLine[] reported) =>
+    private static DigestLine? Line(DigestItem item, string today, params ReportedDeadline[] reported) =>
         Digest.Lines([item], reported, ShippedRules.Day(today), Soon).SingleOrDefault();
 
     [Theory]

@@ -133,7 +133,7 @@ public sealed class FormTests
     public void Figures_outside_the_register_stay_unknown_and_empty_groups_get_no_row()
     {
         var figures = new AReport().Members(6, 5).Of(First).GetFigures(new(1));
-        var look = new FormLook(
+        var look = new ReportFormContext(
             AReport.Bands,
             [],
             figures.Where(figure => figure.Value.N > 0).Select(figure => figure.Key).ToHashSet()

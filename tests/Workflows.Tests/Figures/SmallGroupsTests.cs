@@ -10,7 +10,7 @@ public sealed class SmallGroupsTests
 {
     private const int Least = 5;
 
-    private static string[] Words(ToldFigures published, int column) =>
+    private static string[] Words(PublishedFigures published, int column) =>
         [.. published.Rows.Select(row => row[column].Words(Least).Vi)];
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class SmallGroupsTests
         );
     }
 
-    private static bool IsTotalAlone(ToldFigures published) =>
+    private static bool IsTotalAlone(PublishedFigures published) =>
         published.Rows.SelectMany(row => row).Count(figure => figure.Number is not null || figure.IsSmall) == 1;
 
     private static int[][] WithSums(int[][] counted) =>
@@ -167,7 +167,7 @@ public sealed class SmallGroupsTests
             ],
         ];
 
-    private static void Try(ToldFigures published, int[][] table, int at, HashSet<int>[][] found)
+    private static void Try(PublishedFigures published, int[][] table, int at, HashSet<int>[][] found)
     {
         var columns = table[0].Length;
         if (at == table.Length * columns)
@@ -197,7 +197,7 @@ public sealed class SmallGroupsTests
         }
     }
 
-    private static bool Fits(ToldFigure published, int figure) =>
+    private static bool Fits(PublishedFigure published, int figure) =>
         published.Number is { } number ? number == figure
         : published.IsSmall ? figure is > 0 and < Least
         : figure is 0 or >= Least;

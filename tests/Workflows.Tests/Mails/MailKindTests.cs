@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Mails;
-using Procedures.Workflows.Tests.Own;
+using Procedures.Workflows.Tests.Overrides;
 
 namespace Procedures.Workflows.Tests.Mails;
 

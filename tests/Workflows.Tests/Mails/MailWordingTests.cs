@@ -1,5 +1,5 @@
 using Procedures.Mails;
-using Procedures.Workflows.Tests.Own;
+using Procedures.Workflows.Tests.Overrides;
 
 namespace Procedures.Workflows.Tests.Mails;
 

@@ -36,6 +36,6 @@ public sealed class ListedDetailTests
     private static Compared Compare(string detail, string value)
     {
         var line = new ListedMember(Member.Name, null, [], Details: DetailValues.From([new(detail, value)]));
-        return Comparison.Compare(line, personal: false, new(Member), openCase: null, _ => "", probation: 12);
+        return LineComparison.Compare(line, personal: false, new(Member), openCase: null, _ => "", probation: 12);
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Own;
+using Procedures.Overrides;
 using static Procedures.Workflows.Tests.Organisations.ATree;
 
 namespace Procedures.Workflows.Tests.Organisations;
@@ -8,7 +8,7 @@ namespace Procedures.Workflows.Tests.Organisations;
 /// <summary>Overrides of the competence table. An override replaces all rows of a matter from a date.</summary>
 public sealed class OwnCompetenceTests
 {
-    private static readonly OwnKind Kind = OwnKinds.Find("competence")!;
+    private static readonly OverrideKind Kind = OverrideKinds.Find("competence")!;
     private static readonly Shipped Files = new(
         System
             .IO.Directory.EnumerateFiles(Path.GetDirectoryName(RulesFile("competence.json"))!)
@@ -16,8 +16,8 @@ public sealed class OwnCompetenceTests
     );
     private static readonly DateOnly NewYear = new(2027, 1, 1);
 
-    private static OwnLook Look(OwnLayer? layer = null) =>
-        new(Files, layer ?? OwnLayer.Empty, Files.Rules, Files.Competence.Over(layer ?? OwnLayer.Empty), NewYear);
+    private static OverrideContext Look(OverrideSet? layer = null) =>
+        new(Files, layer ?? OverrideSet.Empty, Files.Rules, Files.Competence.Over(layer ?? OverrideSet.Empty), NewYear);
 
     private static JsonElement Now(string matter, DateOnly on) => Look().Find(Kind, matter)!.On(on)!.Content;
 
@@ -71,8 +71,8 @@ public sealed class OwnCompetenceTests
         first["bodies"]![0]!["body"] = "full-committee";
         first["bodies"]![0]!["rule"] = "vote.full-committee";
         first["basis"] = "Quyết định số 12-QĐ/TU, ngày 15-12-2026";
-        var layer = OwnLayer.Empty.With(
-            new OwnEntry(
+        var layer = OverrideSet.Empty.With(
+            new OverrideEntry(
                 1,
                 "competence",
                 "admission",
@@ -138,7 +138,7 @@ public sealed class OwnCompetenceTests
 
     private static JsonElement Read(string matter, JsonElement now, JsonObject form)
     {
-        var read = OwnForm.Read(Kind.Form(matter, now, Look()), JsonSerializer.SerializeToElement(form), NewYear);
+        var read = StandaloneForm.Read(Kind.Form(matter, now, Look()), JsonSerializer.SerializeToElement(form), NewYear);
         read.Errors.ShouldBeEmpty();
         var content = Kind.Read(matter, read.Data, now, Look());
         content.Errors.ShouldBeEmpty();

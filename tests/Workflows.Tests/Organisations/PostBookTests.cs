@@ -2,7 +2,7 @@ using System.Text.Json;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Simulation;
 using static Procedures.Workflows.Tests.Organisations.ATree;
 
@@ -144,11 +144,11 @@ public sealed class PostBookTests
             .Vi.ShouldBe("Không có loại tổ chức “village”.");
     }
 
-    private static OwnLayer Entered(params (string Key, PostKind? Post)[] entries) =>
-        OwnLayer.Empty.With(
+    private static OverrideSet Entered(params (string Key, PostKind? Post)[] entries) =>
+        OverrideSet.Empty.With(
             entries.Select(
                 (entry, at) =>
-                    new OwnEntry(
+                    new OverrideEntry(
                         at + 1,
                         "post",
                         entry.Key,

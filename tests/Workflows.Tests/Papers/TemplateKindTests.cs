@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
-using Procedures.Workflows.Tests.Own;
+using Procedures.Workflows.Tests.Overrides;
 
 namespace Procedures.Workflows.Tests.Papers;
 
@@ -69,7 +69,7 @@ public sealed class TemplateKindTests
     [Fact]
     public void A_template_override_applies_from_its_start_date_until_it_is_cleared()
     {
-        OwnEntry Entered(int number, DateOnly from, string? html) =>
+        OverrideEntry Entered(int number, DateOnly from, string? html) =>
             new(
                 number,
                 TemplateKind.Kind,
@@ -78,7 +78,7 @@ public sealed class TemplateKindTests
                 null,
                 html is null ? null : JsonSerializer.SerializeToElement(new { html })
             );
-        var layer = OwnLayer.Empty.With(Entered(1, new(2026, 3, 1), "<p>ký</p>"), Entered(2, new(2026, 5, 1), null));
+        var layer = OverrideSet.Empty.With(Entered(1, new(2026, 3, 1), "<p>ký</p>"), Entered(2, new(2026, 5, 1), null));
         string On(int month) => TemplateTexts.On(Office.AsDelivered.Shipped, layer, new(2026, month, 1))["_sign"]!;
         (On(2), On(3), On(5)).ShouldBe(
             (Office.AsDelivered.Shipped.Templates["_sign"], "<p>ký</p>", Office.AsDelivered.Shipped.Templates["_sign"])

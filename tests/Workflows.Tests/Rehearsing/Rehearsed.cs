@@ -19,6 +19,6 @@ internal static class Rehearsed
             )
             .FirstOrDefault(rehearsal => rehearsal is not null);
 
-    public static ScenarioGround Ground(ScenarioSubject? subject = null) =>
-        ScenarioGround.Create(new(), subject ?? new(), Shipped.Tables);
+    public static ScenarioSetting Ground(ScenarioSubject? subject = null) =>
+        ScenarioSetting.Create(new(), subject ?? new(), Shipped.Tables);
 }

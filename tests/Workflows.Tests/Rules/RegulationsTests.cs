@@ -1,4 +1,4 @@
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
@@ -82,11 +82,11 @@ public sealed class RegulationsTests
             .ShouldBe("60-QĐ");
     }
 
-    private static string? InForce(Generation cited, string day, params (string Key, OwnEdition? Said)[] entered)
+    private static string? InForce(Generation cited, string day, params (string Key, UploadedEdition? Said)[] entered)
     {
         var entries = entered.Select(
-            (entry, index) => new OwnEntry(index + 1, OwnEdition.Kind, entry.Key, default, null, entry.Said?.ToJson())
+            (entry, index) => new OverrideEntry(index + 1, UploadedEdition.Kind, entry.Key, default, null, entry.Said?.ToJson())
         );
-        return Known.Over(OwnLayer.Empty.With(entries)).InForce(cited.Is, Day(day))?.Number;
+        return Known.Over(OverrideSet.Empty.With(entries)).InForce(cited.Is, Day(day))?.Number;
     }
 }

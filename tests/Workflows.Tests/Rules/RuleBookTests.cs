@@ -46,12 +46,12 @@ public sealed class RuleBookTests
     [Fact]
     public void An_unknown_rule_throws_with_its_id_and_date()
     {
-        var unknown = Should.Throw<UnknownRule>(() => Book.GetValue("vote.cell.admitt", Day("03-02-2026")));
+        var unknown = Should.Throw<RuleNotInForce>(() => Book.GetValue("vote.cell.admitt", Day("03-02-2026")));
         unknown.RuleId.ShouldBe("vote.cell.admitt");
         unknown.Sentence.Vi.ShouldBe(
             "Chưa có giá trị của quy định “vote.cell.admitt” cho ngày 03/02/2026. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung quy định."
         );
-        Should.Throw<UnknownRule>(() => Book.GetValue("vote.cell.admit", Day("18-01-2011")));
+        Should.Throw<RuleNotInForce>(() => Book.GetValue("vote.cell.admit", Day("18-01-2011")));
     }
 
     [Fact]

@@ -188,7 +188,7 @@ public sealed class RestrictedAccessTests
             .Refuses(new AskToKnow(" ") { By = Head }, "reason-missing")
             .Sentence.Vi.ShouldBe("Đồng chí nêu lý do cần biết hồ sơ này.");
         @case.Does(new AskToKnow("Phân công lại cán bộ") { By = Head });
-        var row = @case.State.Circle!.Values.Single(row => row.As == Knower.Asked);
+        var row = @case.State.Circle!.Values.Single(row => row.As == AccessGrant.Asked);
         (row.Person, row.Why, row.Until).ShouldBe(
             (Head.Person, "Phân công lại cán bộ", Instant.StartOf(ShippedRules.Day("17-03-2026")))
         );
@@ -357,6 +357,6 @@ public sealed class RestrictedAccessTests
         AccessOf(@case, Secretary).Until.ShouldBe(@case.Now + TimeSpan.FromHours(1));
     }
 
-    private static Knower AccessOf(ACase @case, Actor actor) =>
+    private static AccessGrant AccessOf(ACase @case, Actor actor) =>
         @case.State.Circle!.Values.Where(row => row.Person == actor.Person).ShouldHaveSingleItem();
 }

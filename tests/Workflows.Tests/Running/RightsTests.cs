@@ -92,7 +92,7 @@ public sealed class RightsTests
         MayEnterFromPaper().ShouldBeFalse();
 
         bool MayEnterFromPaper() =>
-            PaperRights.MayBegin(@case.State, @case.Definition, ATree.Directory(), Officer.Person!.Value, @case.Today);
+            PaperEntryRights.MayBegin(@case.State, @case.Definition, ATree.Directory(), Officer.Person!.Value, @case.Today);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class RightsTests
             FromPaper = new("note", Secretary.Person),
         };
 
-        @case.Refuses(entry with { By = Clerk }, PaperRights.NotYours.Code).ShouldBe(PaperRights.NotYours);
+        @case.Refuses(entry with { By = Clerk }, PaperEntryRights.NotYours.Code).ShouldBe(PaperEntryRights.NotYours);
         @case.Does(entry);
 
         @case.State.Visits["note"].EventDate.ShouldBe(new DateOnly(2026, 2, 20));

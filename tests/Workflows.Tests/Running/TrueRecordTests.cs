@@ -176,7 +176,7 @@ public sealed class TrueRecordTests
             .GetFiles(Path.Combine(Scenarios.Shipped.Folder, "rules"))
             .Append(Path.Combine(Scenarios.Shipped.Folder, "regulations", "generations.json"))
             .ToDictionary(file => Path.GetRelativePath(Scenarios.Shipped.Folder, file), File.ReadAllText);
-        var rules = new Procedures.Own.Shipped(files).Rules;
+        var rules = new Procedures.Overrides.Shipped(files).Rules;
 
         $"{rules.GetValue("vote.cell.ordinary", DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
     }

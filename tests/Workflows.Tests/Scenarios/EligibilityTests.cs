@@ -267,7 +267,7 @@ public sealed class EligibilityTests
         ScenarioRun.Run(
             scenario,
             variant,
-            ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Shipped.Tables),
+            ScenarioSetting.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Shipped.Tables),
             Shipped.Definitions.Add(Restricted),
             checksReplay: false
         );

@@ -153,12 +153,12 @@ public sealed class SanctionTests
     {
         var directory = SceneTree.Build(new(), Shipped.Tables).Organisations;
         var today = new DateOnly(2026, 12, 1);
-        SanctionsTold Of(string role, OrganisationId at) =>
+        SanctionVisibility Of(string role, OrganisationId at) =>
             SanctionRights.Compute(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
-        Of(Roles.CellSecretary, SceneTree.Cell).ShouldBe(SanctionsTold.InForce);
-        Of(Roles.CommitteeSecretary, SceneTree.Commune).ShouldBe(SanctionsTold.InForce);
-        Of(Roles.InspectionHead, SceneTree.Commune).ShouldBe(SanctionsTold.All);
-        Of(Roles.InspectionOfficer, SceneTree.Province).ShouldBe(SanctionsTold.All);
+        Of(Roles.CellSecretary, SceneTree.Cell).ShouldBe(SanctionVisibility.InForce);
+        Of(Roles.CommitteeSecretary, SceneTree.Commune).ShouldBe(SanctionVisibility.InForce);
+        Of(Roles.InspectionHead, SceneTree.Commune).ShouldBe(SanctionVisibility.All);
+        Of(Roles.InspectionOfficer, SceneTree.Province).ShouldBe(SanctionVisibility.All);
         foreach (
             var (role, at) in new[]
             {
@@ -168,10 +168,10 @@ public sealed class SanctionTests
                 (Roles.Administrator, SceneTree.Province),
             }
         )
-            Of(role, at).ShouldBe(SanctionsTold.Nothing, $"{role} {at}");
+            Of(role, at).ShouldBe(SanctionVisibility.Nothing, $"{role} {at}");
 
         var lapsed = Sanction("reprimand", new(2025, 1, 1), new(2026, 1, 1));
-        (SanctionsTold.InForce.MayRead(lapsed, today), SanctionsTold.All.MayRead(lapsed, today)).ShouldBe(
+        (SanctionVisibility.InForce.MayRead(lapsed, today), SanctionVisibility.All.MayRead(lapsed, today)).ShouldBe(
             (false, true)
         );
     }

@@ -1881,7 +1881,7 @@ partial class PostgresDbModelSnapshot : ModelSnapshot
                 b.ToTable("kept_values");
             });
 
-        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KnowerRow", b =>
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessGrantRow", b =>
             {
                 b.Property<Guid>("CaseId")
                     .HasColumnType("uuid")
@@ -4204,7 +4204,7 @@ partial class PostgresDbModelSnapshot : ModelSnapshot
                 b.ToTable("term_names");
             });
 
-        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FollowedUpWorkRow", b =>
             {
                 b.Property<int>("Person")
                     .HasColumnType("integer")
@@ -4231,7 +4231,7 @@ partial class PostgresDbModelSnapshot : ModelSnapshot
                 b.ToTable("urged_work");
             });
 
-        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FollowUpRow", b =>
             {
                 b.Property<int>("Person")
                     .HasColumnType("integer")

@@ -1745,7 +1745,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.ToTable("kept_values");
             });
 
-        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KnowerRow", b =>
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessGrantRow", b =>
             {
                 b.Property<byte[]>("CaseId")
                     .HasColumnType("BLOB")
@@ -3897,7 +3897,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.ToTable("term_names");
             });
 
-        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FollowedUpWorkRow", b =>
             {
                 b.Property<int>("Person")
                     .HasColumnType("INTEGER")
@@ -3924,7 +3924,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.ToTable("urged_work");
             });
 
-        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FollowUpRow", b =>
             {
                 b.Property<int>("Person")
                     .HasColumnType("INTEGER")

@@ -31,7 +31,7 @@ internal static class Passwords
                 "Mật khẩu lặp lại vài ký tự nên dễ đoán.",
                 "The password repeats a few characters and is easy to guess."
             );
-        var letters = string.Concat(Folded.Fold(password).Where(char.IsAsciiLetter));
+        var letters = string.Concat(TextFolding.Fold(password).Where(char.IsAsciiLetter));
         // digits and symbols around common words do not help
         if (letters.Length > 0 && HasOnlyCommonWords(letters))
             return new(
@@ -45,8 +45,8 @@ internal static class Passwords
             );
         var ownNames = new[]
         {
-            string.Concat(Folded.Fold(userName).Where(char.IsAsciiLetter)),
-            string.Concat(Folded.Fold(name).Where(char.IsAsciiLetter)),
+            string.Concat(TextFolding.Fold(userName).Where(char.IsAsciiLetter)),
+            string.Concat(TextFolding.Fold(name).Where(char.IsAsciiLetter)),
         };
         return ownNames.Any(word =>
             word.Length > 3
@@ -112,7 +112,7 @@ public static class UserNames
     public static string Suggest(string name)
     {
         var words = name.Split()
-            .Select(word => string.Concat(Folded.Fold(word).Where(char.IsAsciiLetterOrDigit)))
+            .Select(word => string.Concat(TextFolding.Fold(word).Where(char.IsAsciiLetterOrDigit)))
             .Where(word => word.Length > 0)
             .ToArray();
         if (words.Length == 0)

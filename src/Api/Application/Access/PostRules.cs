@@ -52,7 +52,7 @@ internal static class PostRules
     {
         if (state is null || state != MemberStates.Out && !MemberStates.HasLeft(state))
             return null;
-        var visibleState = MemberStates.LabelOf(MemberStates.Redact(state, SanctionsTold.Nothing));
+        var visibleState = MemberStates.LabelOf(MemberStates.Redact(state, SanctionVisibility.Nothing));
         return new(
             "not-a-member",
             $"{visibleState.Vi}: không giao chức danh hay cấp tài khoản được.",

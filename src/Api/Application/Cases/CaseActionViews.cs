@@ -66,14 +66,14 @@ internal static class CaseActionViews
                     ? Interrupt(withdrawal, NoOptions, context)
                     : null,
             Reopen = @case.Missed is not null && mayManage,
-            EnterFromPaper = PaperRights.MayBegin(
+            EnterFromPaper = PaperEntryRights.MayBegin(
                 @case,
                 definition,
                 context.Organisations,
                 context.Viewer.Person,
                 context.Today
             ),
-            ObjectToPaperEntry = PaperRights.MayObject(@case, context.Viewer.Person),
+            ObjectToPaperEntry = PaperEntryRights.MayObject(@case, context.Viewer.Person),
             Scan =
                 !isSubject
                 && (mayManage || hasTask || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),

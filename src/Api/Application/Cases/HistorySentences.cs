@@ -418,7 +418,7 @@ internal sealed class HistorySentences(
                 },
                 repaired.Reason
             ),
-            CircleChanged changed => changed.In.FirstOrDefault(row => row.As == Knower.Asked)
+            AccessListChanged changed => changed.In.FirstOrDefault(row => row.As == AccessGrant.Asked)
                 is { Until: { } until } access
                 ? Line(
                     "circle-changed",

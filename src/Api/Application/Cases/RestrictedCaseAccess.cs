@@ -38,7 +38,7 @@ public sealed class RestrictedCaseAccess(
             found is null
             && (await dryRuns.RefusalOfAsync(state, AccessRequest(viewer, state, null, context)))?.Code
                 == Refusal.ReasonMissing.Code;
-        var isInvolved = state.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == viewer.Person);
+        var isInvolved = state.Circle?.Values.Any(row => row.As == AccessGrant.Involved && row.Person == viewer.Person);
         var isHeadOfClosedCase = isHead && state.IsClosed && isInvolved == false;
         if (found is null && !mayRequestAccess && !isHeadOfClosedCase)
             return null;
@@ -62,14 +62,14 @@ public sealed class RestrictedCaseAccess(
             state.Number,
             found is not null,
             [
-                .. rows.Where(row => row.As != Knower.Involved && (row.Until is not { } end || end > now))
+                .. rows.Where(row => row.As != AccessGrant.Involved && (row.Until is not { } end || end > now))
                     .Select(row => ToView(row, state, context)),
             ],
             [
-                .. rows.Where(row => row.As != Knower.Involved && row.Until <= now)
+                .. rows.Where(row => row.As != AccessGrant.Involved && row.Until <= now)
                     .Select(row => ToView(row, state, context)),
             ],
-            [.. rows.Where(row => row.As == Knower.Involved && row.Until is null).Select(row => row.Name)],
+            [.. rows.Where(row => row.As == AccessGrant.Involved && row.Until is null).Select(row => row.Name)],
             accessLog is null ? null : new([.. logEntries], accessLog.Next),
             mayRequestAccess
         );
@@ -134,12 +134,12 @@ public sealed class RestrictedCaseAccess(
 
     private static ImmutableArray<ViewerPost> PostsOf(Viewer viewer) => viewer.IsUnconfirmed ? [] : viewer.Posts;
 
-    private KnowerView ToView(Knower row, CaseState @case, ViewContext context) =>
+    private KnowerView ToView(AccessGrant row, CaseState @case, ViewContext context) =>
         new(
             row.As switch
             {
-                Knower.Inspects => context.Say("Ủy ban kiểm tra", "Inspection commission"),
-                Knower.Keeps => context.Say("Ban tổ chức", "Organisation board"),
+                AccessGrant.Inspects => context.Say("Ủy ban kiểm tra", "Inspection commission"),
+                AccessGrant.Keeps => context.Say("Ban tổ chức", "Organisation board"),
                 _ => row.Person is { } person ? context.Organisations.NameOf(person) ?? row.Name : row.Name,
             },
             row.Person is not null && context.Organisations.Roles.IsKnown(row.Role)
@@ -154,15 +154,15 @@ public sealed class RestrictedCaseAccess(
             row.By
         );
 
-    private string DescribePart(Knower row, CaseState @case, ViewContext context)
+    private string DescribePart(AccessGrant row, CaseState @case, ViewContext context)
     {
         var step = row.Step is { } id ? CaseLabels.Step(id, views.Definition(@case), context).Name : null;
         return row.As switch
         {
-            Knower.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the responsible body"),
-            Knower.Inspects => context.Say("Xem hồ sơ đã kết thúc", "Can view the closed case"),
-            Knower.Keeps => context.Say("Quản lý hồ sơ cán bộ", "Manages personnel cases"),
-            Knower.Named => context.Say($"Tham gia bước “{step}”", $"Takes part in “{step}”"),
+            AccessGrant.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the responsible body"),
+            AccessGrant.Inspects => context.Say("Xem hồ sơ đã kết thúc", "Can view the closed case"),
+            AccessGrant.Keeps => context.Say("Quản lý hồ sơ cán bộ", "Manages personnel cases"),
+            AccessGrant.Named => context.Say($"Tham gia bước “{step}”", $"Takes part in “{step}”"),
             _ => step is null
                 ? context.Say("Mở hồ sơ", "Opened the case")
                 : context.Say($"Xử lý bước “{step}”", $"Assigned to “{step}”"),

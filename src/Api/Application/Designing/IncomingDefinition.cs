@@ -252,7 +252,7 @@ public sealed class IncomingDefinition
     {
         var id = string.Join(
             '-',
-            new string([.. Folded.Fold(name).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : ' ')]).Split(
+            new string([.. TextFolding.Fold(name).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : ' ')]).Split(
                 ' ',
                 StringSplitOptions.RemoveEmptyEntries
             )

@@ -89,7 +89,7 @@ public sealed class MoveForecasts(
         {
             return await dryRuns.TryAsync(state, move, current, next, cancel);
         }
-        catch (Exception unreadable) when (unreadable is UnknownRule or InvalidCastException or KeyNotFoundException)
+        catch (Exception unreadable) when (unreadable is RuleNotInForce or InvalidCastException or KeyNotFoundException)
         {
             // The workflow still has errors. The checks beside the preview list them.
             return null;

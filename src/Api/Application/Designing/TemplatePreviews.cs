@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 
 namespace Procedures.Api.Application.Designing;
@@ -150,7 +150,7 @@ public sealed class TemplatePreviews(
     /// <summary>The text that comes with the program; null: the office made the template itself.</summary>
     public string? Shipped(string key) => referenceData.Current.Shipped.Templates.GetValueOrDefault(key);
 
-    private static OwnKind Templates => OwnKinds.Find(TemplateKind.Kind)!;
+    private static OverrideKind Templates => OverrideKinds.Find(TemplateKind.Kind)!;
 
     private (Definition Definition, PrintedPaper Paper)[] UsesOf(string key) =>
         [

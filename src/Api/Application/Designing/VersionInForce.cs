@@ -14,7 +14,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Guarding;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
@@ -181,7 +181,7 @@ public sealed class VersionInForce(
         Text title,
         string procedure,
         string json,
-        OwnEntry[] entries,
+        OverrideEntry[] entries,
         IEnumerable<Text> details,
         bool movesCases
     )
@@ -198,7 +198,7 @@ public sealed class VersionInForce(
         if (
             ruleChange is null
             && !(movesCases && before is not null && GuardedVotes.Differ(before, after))
-            && !GuardedDrawings.CanWiden(published, before, after)
+            && !GuardedWorkflows.CanWiden(published, before, after)
             && !GuardedRecords.AreUsedBy(after, current.Rules)
         )
             return null;
@@ -229,7 +229,7 @@ public sealed class VersionInForce(
     private Func<ITransaction, Task> Recording(
         AccessGuard guard,
         Viewer by,
-        OwnEntry[] entries,
+        OverrideEntry[] entries,
         AuditAct act,
         AuditLogEntry entry
     ) =>

@@ -114,7 +114,7 @@ public sealed class VersionMoves(
         {
             return await runner.RunAsync(state.Id, command, cancel: default);
         }
-        catch (UnknownRule unknown)
+        catch (RuleNotInForce unknown)
         {
             return new RunResult.Refused(
                 new Refusal(

@@ -62,16 +62,16 @@ public sealed class VersionQueries(
     /// <summary>Finds the versions whose name or procedure holds all the words, with or without diacritics.</summary>
     public async Task<IEnumerable<DefinitionVersion>> SearchAsync(VersionOptions options, string? typed)
     {
-        var words = Folded.Fold(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = TextFolding.Fold(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return (await versions.AllAsync())
             .GroupBy(version => version.Procedure)
             .SelectMany(group => options.List([.. group]))
-            .Where(version => words.All(Folded.Fold($"{version.Name} {version.Procedure}").Contains));
+            .Where(version => words.All(TextFolding.Fold($"{version.Name} {version.Procedure}").Contains));
     }
 
     /// <summary>Checks that no other procedure has this name.</summary>
     public async Task<bool> IsNameFreeAsync(string? name, string? procedure) =>
         (await versions.AllAsync()).All(version =>
-            !version.IsLatest || version.Procedure == procedure || Folded.Fold(version.Name) != Folded.Fold(name)
+            !version.IsLatest || version.Procedure == procedure || TextFolding.Fold(version.Name) != TextFolding.Fold(name)
         );
 }

@@ -39,7 +39,7 @@ public sealed record RuleValueView(
 
     /// <summary>Null unless the value is a preset of reminders.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public ImmutableArray<LadderRung>? Rungs { get; init; }
+    public ImmutableArray<ScheduledReminder>? Rungs { get; init; }
 }
 
 /// <summary>
@@ -187,7 +187,7 @@ public sealed record Vocabulary(
                 )
                 {
                     Length = (value.Content as DurationRule)?.Duration,
-                    Rungs = (value.Content as LadderRule)?.Ladder.Rungs,
+                    Rungs = (value.Content as ReminderScheduleRule)?.Ladder.Rungs,
                 }),
             ]
         )
@@ -206,7 +206,7 @@ public sealed record Vocabulary(
             ListRule => "list",
             DateRule => "date",
             ExtensionRule => "extension",
-            LadderRule => "ladder",
+            ReminderScheduleRule => "ladder",
             CapRule => "cap",
             GradesRule => "grades",
             BandsRule => "bands",

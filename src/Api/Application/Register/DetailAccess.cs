@@ -23,7 +23,7 @@ internal static class DetailAccess
     {
         if (
             QueryValues.OneOf("detail", detail, DetailSearch.Choices) is not { } id
-            || Folded.Fold(filter.Query).Length == 0
+            || TextFolding.Fold(filter.Query).Length == 0
         )
             return filter;
         var cells = directory

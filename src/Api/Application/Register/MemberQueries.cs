@@ -108,7 +108,7 @@ public sealed class MemberQueries(
         var memberCases = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
         var visibility = VisibilityOfSanctions(found.Record.Cell, context);
         var restricted =
-            visibility == SanctionsTold.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
+            visibility == SanctionVisibility.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
         var acts = found.History.Select(row => RegisterRows.ActOf(row.Cause)).OfType<int>().Distinct().ToArray();
         var manualCauses =
             acts.Length == 0
@@ -155,7 +155,7 @@ public sealed class MemberQueries(
     }
 
     /// <summary>How much the viewer may see of the sanctions of a cell's members.</summary>
-    private static SanctionsTold VisibilityOfSanctions(OrganisationId cell, ViewContext context) =>
+    private static SanctionVisibility VisibilityOfSanctions(OrganisationId cell, ViewContext context) =>
         context.Viewer.SanctionsAt(cell, context.Organisations, context.Today);
 
     /// <summary>If one step wrote several rows with the same first day, only the last one counts.</summary>

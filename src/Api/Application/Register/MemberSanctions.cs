@@ -41,7 +41,7 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
             context.Organisations,
             context.Today
         );
-        if (visibility == SanctionsTold.Nothing)
+        if (visibility == SanctionVisibility.Nothing)
             return page;
         var shown =
             from sanction in sanctions
@@ -55,12 +55,12 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
     private static bool IsShown(
         RegisterRecord sanction,
         RegisterRecord? replacement,
-        SanctionsTold visibility,
+        SanctionVisibility visibility,
         DateOnly today
     ) =>
         replacement is null
             ? visibility.MayRead(sanction, today)
-            : visibility == SanctionsTold.All && Sanctions.GradeOf(replacement) != Sanctions.GradeOf(sanction);
+            : visibility == SanctionVisibility.All && Sanctions.GradeOf(replacement) != Sanctions.GradeOf(sanction);
 
     private static SanctionView View(RegisterRecord sanction, RegisterRecord? replacement, ViewContext context)
     {

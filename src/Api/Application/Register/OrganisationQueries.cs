@@ -139,7 +139,7 @@ public sealed class OrganisationQueries(
         var directory = referenceData.Current.Directory;
         var words = string.IsNullOrWhiteSpace(query)
             ? []
-            : Folded.Fold(query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            : TextFolding.Fold(query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         QueryValues.Organisation("parent", parent, directory);
         var ids = parent is { } above
             ? directory
@@ -157,7 +157,7 @@ public sealed class OrganisationQueries(
                 .SelectMany(id => directory.WithinAt(id, viewer.Today));
         if (words.Length == 0)
             return ids;
-        OrganisationId[] named = [.. ids.Where(id => HasAllWords(Folded.Fold(directory.NameOf(id))))];
+        OrganisationId[] named = [.. ids.Where(id => HasAllWords(TextFolding.Fold(directory.NameOf(id))))];
         // A query such as "thôn 3 xã Mẫu 77" also names the organisations above.
         return named.Length > 0
             ? named

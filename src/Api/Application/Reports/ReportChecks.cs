@@ -8,11 +8,11 @@ internal sealed class ReportChecks(UnreadableCases unreadable) : IHealthChecks
 {
     private const string Id = "reports";
 
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         var cases = await unreadable.ListAsync(CancellationToken.None);
         if (cases.Count == 0)
-            return [Check.Fine(Id, "Báo cáo đọc được mọi hồ sơ", "Reports can read every case")];
+            return [HealthFinding.Fine(Id, "Báo cáo đọc được mọi hồ sơ", "Reports can read every case")];
 
         var numbers = ReportRefusals.NumbersOf(cases);
         var state = new Text(

@@ -78,7 +78,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
         if (Test is Filled or Empty)
             return @case => read(@case).IsEmpty == (Test == Empty);
         if (Test == Contains)
-            return words is null ? null : ContainsTest(column, Folded.Fold(words));
+            return words is null ? null : ContainsTest(column, TextFolding.Fold(words));
         if (column.Type is ReportType.Choice or ReportType.Choices)
             return @case => column.Has(@case, Operand) == (Test == Is);
         if (NumberOf(column) is not { } limit)
@@ -109,7 +109,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
     }
 
     private static Func<ReportedCase, bool> ContainsTest(ReportColumn column, string folded) =>
-        @case => Folded.Fold(column.Read(@case).Text).Contains(folded, StringComparison.Ordinal);
+        @case => TextFolding.Fold(column.Read(@case).Text).Contains(folded, StringComparison.Ordinal);
 
     private decimal? NumberOf(ReportColumn column)
     {

@@ -170,7 +170,7 @@ public sealed class StepStatistics
         StepReturn[] ofStep = [.. returns.Where(task => task.Step == step.Step).Select(task => task.Return!)];
         var reasons = ofStep
             .Select(sentBack => StatisticsWords.ReasonOf(step.Step, sentBack, selection))
-            .GroupBy(words => Folded.Fold(words).TrimEnd('.'))
+            .GroupBy(words => TextFolding.Fold(words).TrimEnd('.'))
             .Select(same => new ReturnReasonView(same.Min(StringComparer.Ordinal)!, same.Count()))
             .OrderByDescending(reason => reason.Count)
             .ThenBy(reason => reason.Words, StringComparer.Ordinal);

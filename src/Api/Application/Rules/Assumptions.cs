@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
@@ -63,7 +63,7 @@ public sealed class Assumptions(
         var found = new List<AssumptionView>();
         foreach (var value in Candidates())
         {
-            var users = await uses.ListAsync(OwnKinds.Find(OwnKinds.Rule)!, value.Id);
+            var users = await uses.ListAsync(OverrideKinds.Find(OverrideKinds.Rule)!, value.Id);
             if (!users.Any(use => chosen.Contains(use.Definition.Id) && Decides(value, use)))
                 continue;
             var acceptance = accepted.GetValueOrDefault(value.Recorded);

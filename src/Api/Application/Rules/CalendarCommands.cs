@@ -189,7 +189,7 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     ) => await store.FindAsync(id, cancel) is { } change ? ChangeView(change, language) : null;
 
-    private async Task<CalendarChange> SaveAsync(
+    private async Task<StoredCalendarChange> SaveAsync(
         Viewer viewer,
         Plan plan,
         string reason,
@@ -201,7 +201,7 @@ public sealed class CalendarCommands(
         foreach (var part in plan.Parts())
         {
             var moves = await VisibleMovesAsync(part, current, cancel);
-            var change = new CalendarChange(
+            var change = new StoredCalendarChange(
                 Guid.CreateVersion7().ToString("N"),
                 part.Organisation,
                 part.Date!.Value,
@@ -471,7 +471,7 @@ public sealed class CalendarCommands(
                 .StartsWith(post.Path, StringComparison.Ordinal)
         );
 
-    private static CalendarChangeView ChangeView(CalendarChange change, Language language) =>
+    private static CalendarChangeView ChangeView(StoredCalendarChange change, Language language) =>
         new(
             change.Id,
             change.Words.In(language),

@@ -62,7 +62,7 @@ public sealed class CalendarYears(
             return refusal;
 
         var moves = await MovesAsync(form, WithConfirmedYear(current.Calendars, form), current, Language.Vietnamese);
-        var change = new CalendarChange(
+        var change = new StoredCalendarChange(
             Guid.CreateVersion7().ToString("N"),
             Organisation: null,
             new DateOnly(form.Year, 1, 1),

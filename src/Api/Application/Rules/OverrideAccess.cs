@@ -2,7 +2,7 @@ using Procedures.Api.Application.Access.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Guarding;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Rules;
 
@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Rules;
 internal static class OverrideAccess
 {
     /// <summary>Returns null if no entry widens anybody's access or changes a vote.</summary>
-    public static AccessChange? ChangeOf(IReadOnlyList<OwnEntry> entries, ReferenceData referenceData, DateOnly today)
+    public static AccessChange? ChangeOf(IReadOnlyList<OverrideEntry> entries, ReferenceData referenceData, DateOnly today)
     {
         var before = referenceData.ContextOn(today);
         var after = referenceData
@@ -33,9 +33,9 @@ internal static class OverrideAccess
             );
     }
 
-    private static IEnumerable<Text> Lines(OwnEntry entry, OwnLook before, OwnLook after)
+    private static IEnumerable<Text> Lines(OverrideEntry entry, OverrideContext before, OverrideContext after)
     {
-        var kind = OwnKinds.Find(entry.Kind)!;
+        var kind = OverrideKinds.Find(entry.Kind)!;
         var oldContent = before.Find(kind, entry.Key)?.Shown(entry.From).Content;
         var newContent = after.Find(kind, entry.Key)!.Shown(entry.From).Content;
         yield return Labelled(kind.Name, kind.NameOf(entry.Key, newContent));

@@ -9,7 +9,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
@@ -88,7 +88,7 @@ public sealed class OverrideCommands(
     /// <summary>Returns the form for changing an item from a given day, filled with the content that applies on that day.</summary>
     /// <param name="variant">the variant of a new item</param>
     public (ImmutableArray<Field> Fields, JsonElement? Filled)? Form(
-        OwnKind kind,
+        OverrideKind kind,
         string? key,
         string variant,
         DateOnly from
@@ -108,7 +108,7 @@ public sealed class OverrideCommands(
 
     /// <summary>Reads what somebody wants to enter; nothing is written.</summary>
     /// <param name="key">null for a new item</param>
-    internal Result<OwnEntry> Read(Viewer viewer, OwnKind kind, string? key, string variant, OverrideRequest request)
+    internal Result<OverrideEntry> Read(Viewer viewer, OverrideKind kind, string? key, string variant, OverrideRequest request)
     {
         if (!viewer.MayEditRules())
             return Refusal.NotAllowed;
@@ -136,7 +136,7 @@ public sealed class OverrideCommands(
         else
         {
             JsonElement? currentContent = item is null ? null : (item.On(from) ?? item.Shown(from)).Content;
-            var form = OwnForm.Read(
+            var form = StandaloneForm.Read(
                 kind.Form(key ?? variant, currentContent, context),
                 request.Typed ?? default,
                 clock.Today
@@ -163,7 +163,7 @@ public sealed class OverrideCommands(
             return DuplicateName;
         if (item?.On(from) is { } inForce && IsSameAs(inForce))
             return NothingNew;
-        var entry = new OwnEntry(context.Layer.Last + 1, kind.Id, key!, from, to, content)
+        var entry = new OverrideEntry(context.Layer.Last + 1, kind.Id, key!, from, to, content)
         {
             Basis = basis,
             State = state,
@@ -174,14 +174,14 @@ public sealed class OverrideCommands(
         };
         return entry;
 
-        bool IsSameAs(Stretch period) =>
+        bool IsSameAs(ContentPeriod period) =>
             content is { } value
                 ? (period.To, period.Basis, period.State) == (to, basis, state)
                     && JsonElement.DeepEquals(period.Content, value)
                 : period.Entry is null;
     }
 
-    private DateOnly? ReadLastDate(OverrideRequest request, DateOnly from, OwnThing? item, FieldErrors errors)
+    private DateOnly? ReadLastDate(OverrideRequest request, DateOnly from, OverridableItem? item, FieldErrors errors)
     {
         if (from > clock.Today.AddYears(YearsAhead))
             errors.Add(
@@ -214,7 +214,7 @@ public sealed class OverrideCommands(
     )
     {
         await referenceData.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } itemKind)
+        if (OverrideKinds.Find(kind) is not { } itemKind)
             return Refusals.NotFound;
         var entry = Read(viewer, itemKind, key, variant, request);
         if (entry.IsRefused)
@@ -237,7 +237,7 @@ public sealed class OverrideCommands(
         await referenceData.RefreshAsync(cancel);
         var context = referenceData.Current.ContextOn(clock.Today);
         if (
-            OwnKinds.Find(kind) is not { } itemKind
+            OverrideKinds.Find(kind) is not { } itemKind
             || context.Find(itemKind, key) is not { } item
             || item.Standing.FirstOrDefault(candidate => candidate.Number == entry) is not { } reviewed
         )
@@ -254,7 +254,7 @@ public sealed class OverrideCommands(
     /// <param name="seen">the last entry about the first item that the writer has seen; null: do not check</param>
     internal async Task<Refusal?> AddAsync(
         Viewer viewer,
-        IReadOnlyList<OwnEntry> entries,
+        IReadOnlyList<OverrideEntry> entries,
         int? seen,
         CancellationToken cancel
     )
@@ -272,7 +272,7 @@ public sealed class OverrideCommands(
     private async Task<Refusal?> CommitAsync(
         Viewer viewer,
         AccessGuard guard,
-        IReadOnlyList<OwnEntry> entries,
+        IReadOnlyList<OverrideEntry> entries,
         int? seen,
         CancellationToken cancel
     )
@@ -300,14 +300,14 @@ public sealed class OverrideCommands(
     internal async Task<Call[]?> AddingAsync(
         ITransaction transaction,
         Viewer viewer,
-        IReadOnlyList<OwnEntry> entries,
+        IReadOnlyList<OverrideEntry> entries,
         int? seen = null
     )
     {
         // Takes the lock. Other writers wait here and then see these entries.
         await AuditLog.LockAsync(transaction);
         var layer = referenceData.Current.Overrides;
-        var later = new List<OwnEntry>();
+        var later = new List<OverrideEntry>();
         await transaction.ReadAsync(OverrideStore.After(layer.Last, later.Add));
         layer = layer.With(later);
         var last = layer.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
@@ -320,7 +320,7 @@ public sealed class OverrideCommands(
             .. await AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
         ];
 
-        Call Adding(OwnEntry entry, int index) =>
+        Call Adding(OverrideEntry entry, int index) =>
             OverrideStore.Adding(
                 entry with
                 {
@@ -332,11 +332,11 @@ public sealed class OverrideCommands(
             );
     }
 
-    private static AuditAct ActOf(OwnEntry entry) => entry.Content is null ? BackToShipped : Entered;
+    private static AuditAct ActOf(OverrideEntry entry) => entry.Content is null ? BackToShipped : Entered;
 
-    private AuditLogEntry AuditEntryOf(OwnEntry entry)
+    private AuditLogEntry AuditEntryOf(OverrideEntry entry)
     {
-        var kind = OwnKinds.Find(entry.Kind)!;
+        var kind = OverrideKinds.Find(entry.Kind)!;
         var context = referenceData.Current.ContextOn(clock.Today);
         var content = entry.Content ?? context.Find(kind, entry.Key)?.Shown(entry.From).Content;
         return new(
@@ -408,4 +408,4 @@ public sealed class OverrideCommands(
     }
 }
 
-internal sealed record GuardedOverride(ImmutableArray<OwnEntry> Entries, int? Seen) : GuardedAct(GuardedKind.Override);
+internal sealed record GuardedOverride(ImmutableArray<OverrideEntry> Entries, int? Seen) : GuardedAct(GuardedKind.Override);

@@ -2,7 +2,7 @@ using System.Text;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
@@ -53,7 +53,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         var current = referenceData.Current;
         return (
             Encoding.UTF8.GetBytes(
-                OwnFile.Write(current.Overrides, current.Directory.NameOf(current.Directory.Root), clock.Today)
+                OverrideFile.Write(current.Overrides, current.Directory.NameOf(current.Directory.Root), clock.Today)
             ),
             $"quy-dinh-{clock.Today:yyyy-MM-dd}.json"
         );
@@ -111,18 +111,18 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     }
 
     /// <summary>Enters lines that have no fault, all of them or none.</summary>
-    internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] toImport, string? reason, CancellationToken cancel)
+    internal Task<Refusal?> EnterAsync(Viewer viewer, ProposedOverride[] toImport, string? reason, CancellationToken cancel)
     {
         var context = referenceData.Current.ContextOn(clock.Today);
         return commands.AddAsync(
             viewer,
             [
-                .. toImport.Select(line => new OwnEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
+                .. toImport.Select(line => new OverrideEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
                 {
                     Basis = line.Basis,
                     State = line.State,
                     Reason = string.IsNullOrWhiteSpace(reason) ? line.Reason : reason.Trim(),
-                    Over = context.Find(OwnKinds.Find(line.Kind)!, line.Key)?.ShippedAsJson,
+                    Over = context.Find(OverrideKinds.Find(line.Kind)!, line.Key)?.ShippedAsJson,
                     ByName = viewer.Name,
                     At = clock.Now,
                 }),
@@ -132,9 +132,9 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         );
     }
 
-    private static OverrideLineView View(OwnProposal line, int index, OwnLook context, Language language)
+    private static OverrideLineView View(ProposedOverride line, int index, OverrideContext context, Language language)
     {
-        var kind = OwnKinds.Find(line.Kind);
+        var kind = OverrideKinds.Find(line.Kind);
         var item = kind is null ? null : context.Find(kind, line.Key);
         var inForce = item?.On(line.From);
         var name = line.Key;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Rules;
@@ -14,7 +14,7 @@ public static class OverrideFields
             FormSources.None with
             {
                 Values = filled,
-                Shown = field => OwnForm.Shows(field, fields, filled),
+                Shown = field => StandaloneForm.Shows(field, fields, filled),
             },
             context
         );

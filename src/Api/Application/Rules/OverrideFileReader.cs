@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Rules;
 
@@ -14,12 +14,12 @@ internal static class OverrideFileReader
     /// <summary>Null: the file cannot be read.</summary>
     /// <param name="isChosen">whether the line at this position will be entered, so that others may rely on it</param>
     /// <param name="draft">a template must fit this workflow, and not the published version of its procedure</param>
-    public static ImmutableArray<OwnProposal>? Read(
+    public static ImmutableArray<ProposedOverride>? Read(
         string name,
         string text,
         ReferenceData referenceData,
         DateOnly today,
-        Func<OwnProposal, int, bool> isChosen,
+        Func<ProposedOverride, int, bool> isChosen,
         Definition? draft = null
     )
     {
@@ -62,7 +62,7 @@ internal static class OverrideFileReader
             return null;
         }
 
-        ImmutableArray<OwnProposal> ValidateAgainst(ReferenceData data)
+        ImmutableArray<ProposedOverride> ValidateAgainst(ReferenceData data)
         {
             var context = data.ContextOn(today);
             if (draft is not null)
@@ -70,15 +70,15 @@ internal static class OverrideFileReader
                 {
                     Drawn = [.. context.Drawn.Where(definition => definition.Id != draft.Id), draft],
                 };
-            return OwnFile.Read(name, text, TemplateEngine.WithCompileCheck(context));
+            return OverrideFile.Read(name, text, TemplateEngine.WithCompileCheck(context));
         }
     }
 
     /// <summary>The lines as the next entries of a layer.</summary>
-    public static IEnumerable<OwnEntry> EntriesOf(IEnumerable<OwnProposal> lines, OwnLayer layer) =>
+    public static IEnumerable<OverrideEntry> EntriesOf(IEnumerable<ProposedOverride> lines, OverrideSet overrides) =>
         lines.Select(
             (line, index) =>
-                new OwnEntry(layer.Last + 1 + index, line.Kind, line.Key, line.From, line.To, line.Content)
+                new OverrideEntry(overrides.Last + 1 + index, line.Kind, line.Key, line.From, line.To, line.Content)
                 {
                     Basis = line.Basis,
                     State = line.State,

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
@@ -38,7 +38,7 @@ public sealed class OverridePreviews(
     )
     {
         await referenceData.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } itemKind)
+        if (OverrideKinds.Find(kind) is not { } itemKind)
             return Refusals.NotFound;
         var entry = commands.Read(viewer, itemKind, key, variant, request);
         return entry.IsRefused ? entry.Refusal : await PreviewAsync(viewer, entry.Value, language, cancel);
@@ -46,13 +46,13 @@ public sealed class OverridePreviews(
 
     internal async Task<OverridePreview> PreviewAsync(
         Viewer viewer,
-        OwnEntry entry,
+        OverrideEntry entry,
         Language language,
         CancellationToken cancel
     )
     {
         var current = referenceData.Current;
-        var itemKind = OwnKinds.Find(entry.Kind)!;
+        var itemKind = OverrideKinds.Find(entry.Kind)!;
 
         var context = current.ContextOn(clock.Today);
         var after = current.With(entry);
@@ -95,7 +95,7 @@ public sealed class OverridePreviews(
             [.. NewProblems(procedures, current, after, effectiveDate, language)]
         );
 
-        string? Describe(Stretch? period) =>
+        string? Describe(ContentPeriod? period) =>
             period is null ? null : itemKind.Words(entry.Key, period.Content, context).In(language);
 
         OverrideCaseView CaseViewOf(AffectedCase affected)

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Mails;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules;
@@ -41,10 +41,10 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         var current = referenceData.Current;
         return
         [
-            .. OwnKinds.All.Select(kind => new OverrideKindView(
+            .. OverrideKinds.All.Select(kind => new OverrideKindView(
                 kind.Id,
                 kind.Name.In(language),
-                OwnThing.All(kind, current.Shipped, current.Overrides).Count(),
+                OverridableItem.All(kind, current.Shipped, current.Overrides).Count(),
                 kind.New?.In(language),
                 [.. kind.Variants.Select(option => new OptionView(option.Id, option.Label.In(language)))]
             )),
@@ -69,13 +69,13 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
         Check(filter);
-        string[] words = Folded.Fold(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        string[] words = TextFolding.Fold(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var after = filter.Cursor?.Split('/', 2) is [var lastKind, var lastKey]
             ? (Kind: lastKind, Key: lastKey)
             : default;
         var isPastCursor = after.Kind is null;
-        var found = new List<OwnThing>();
-        foreach (var kind in OwnKinds.All.Where(kind => filter.Kind is null || kind.Id == filter.Kind))
+        var found = new List<OverridableItem>();
+        foreach (var kind in OverrideKinds.All.Where(kind => filter.Kind is null || kind.Id == filter.Kind))
         {
             if (!isPastCursor && kind.Id != after.Kind)
                 continue;
@@ -116,7 +116,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     )
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
-        if (OwnKinds.Find(kind) is not { } itemKind || context.Find(itemKind, key) is not { } item)
+        if (OverrideKinds.Find(kind) is not { } itemKind || context.Find(itemKind, key) is not { } item)
             return null;
         return new(
             await ItemAsync(item, viewer.Today, await RunningAsync(viewer, [item], cancel), language, cancel),
@@ -139,7 +139,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         var context = referenceData.Current.ContextOn(viewer.Today);
         return
         [
-            .. OwnKinds
+            .. OverrideKinds
                 .All.SelectMany(context.All)
                 .Where(item => item.ChangedByBoth(viewer.Today))
                 .Select(item =>
@@ -156,12 +156,12 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                             context,
                             language
                         ),
-                        [.. OwnThing.Remembered(own).Select(period => PeriodView(item, period, context, language))],
+                        [.. OverridableItem.Remembered(own).Select(period => PeriodView(item, period, context, language))],
                         [.. item.Shipped.Select(period => PeriodView(item, period, context, language))],
                         own.Number
                     )
                     {
-                        TextBefore = OwnThing.Remembered(own) is [.., var before]
+                        TextBefore = OverridableItem.Remembered(own) is [.., var before]
                             ? item.Kind.LongText(before.Content)
                             : null,
                         TextNow = item.Shipped is [.., var now] ? item.Kind.LongText(now.Content) : null,
@@ -172,19 +172,19 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
 
     private void Check(OverrideFilter filter)
     {
-        QueryValues.OneOf("kind", filter.Kind, OwnKinds.All.Select(kind => kind.Id));
+        QueryValues.OneOf("kind", filter.Kind, OverrideKinds.All.Select(kind => kind.Id));
         QueryValues.OneOf("state", filter.State, Enum.GetValues<Confidence>().Select(RuleInput.IdOf));
         QueryValues.OneOf("only", filter.Only, OverrideFilter.Own, OverrideFilter.Changed);
         QueryValues.Procedure(filter.Procedure, referenceData.Current.Definitions, evenIfOff: true);
-        if (filter.Cursor is { Length: > 0 } cursor && OwnKinds.Find(cursor.Split('/')[0]) is null)
+        if (filter.Cursor is { Length: > 0 } cursor && OverrideKinds.Find(cursor.Split('/')[0]) is null)
             throw Cursor.Invalid();
     }
 
     private static bool MatchesFilter(
-        OwnThing item,
+        OverridableItem item,
         OverrideFilter filter,
         string[] words,
-        OwnLook context,
+        OverrideContext context,
         Language language
     )
     {
@@ -201,14 +201,14 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         var name = item.Kind.NameOf(item.Key, shown.Content).In(language);
         var wording = item.Kind.Words(item.Key, shown.Content, context).In(language);
         var summary = item.Kind.Short(item.Key, shown.Content)?.In(language);
-        var text = Folded.Fold($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
+        var text = TextFolding.Fold($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
 
     /// <summary>Counts the running cases of the procedures that use these items.</summary>
     private async Task<IReadOnlyDictionary<string, int>> RunningAsync(
         Viewer viewer,
-        IEnumerable<OwnThing> items,
+        IEnumerable<OverridableItem> items,
         CancellationToken cancel
     )
     {
@@ -219,7 +219,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     }
 
     private async Task<OverrideItemView> ItemAsync(
-        OwnThing item,
+        OverridableItem item,
         DateOnly today,
         IReadOnlyDictionary<string, int> running,
         Language language,
@@ -254,10 +254,10 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         };
     }
 
-    private static string Name(OwnThing item, DateOnly today, Language language) =>
+    private static string Name(OverridableItem item, DateOnly today, Language language) =>
         item.Kind.NameOf(item.Key, item.Shown(today).Content).In(language);
 
-    private static OverridePeriodView PeriodView(OwnThing item, Stretch period, OwnLook context, Language language) =>
+    private static OverridePeriodView PeriodView(OverridableItem item, ContentPeriod period, OverrideContext context, Language language) =>
         new(
             period.From,
             period.To,
@@ -271,7 +271,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             period.Entry is { } entry ? EntryView(item, entry, context, language) : null
         );
 
-    private static OverrideEntryView EntryView(OwnThing item, OwnEntry entry, OwnLook context, Language language) =>
+    private static OverrideEntryView EntryView(OverridableItem item, OverrideEntry entry, OverrideContext context, Language language) =>
         new(
             entry.Number,
             entry.From,
@@ -285,21 +285,21 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             Changes = [.. ChangesOf(item, entry, context).Select(change => change.In(language))],
         };
 
-    private static IEnumerable<Text> ChangesOf(OwnThing item, OwnEntry entry, OwnLook context)
+    private static IEnumerable<Text> ChangesOf(OverridableItem item, OverrideEntry entry, OverrideContext context)
     {
         if (entry.Content is not { } content || item.Kind.LongText(content) is null)
             return [];
-        var earlier = OwnLayer.Empty.With(context.Layer.Entries.Where(other => other.Number < entry.Number));
-        var replaced = OwnThing.Find(item.Kind, item.Key, context.Shipped, earlier)?.Shown(entry.From);
+        var earlier = OverrideSet.Empty.With(context.Layer.Entries.Where(other => other.Number < entry.Number));
+        var replaced = OverridableItem.Find(item.Kind, item.Key, context.Shipped, earlier)?.Shown(entry.From);
         return replaced is null ? [] : item.Kind.Changes(item.Key, replaced.Content, content, context);
     }
 
-    private static string? BasisOf(Stretch period, Language language) =>
+    private static string? BasisOf(ContentPeriod period, Language language) =>
         period.Basis is { } basis
             ? $"{RuleSources.Translate(language, basis.Type)}, {RuleSources.Translate(language, basis.Issuer)}: {basis.Citation}"
             : null;
 
-    private static string? NoteOf(OwnThing item, Stretch period, Language language)
+    private static string? NoteOf(OverridableItem item, ContentPeriod period, Language language)
     {
         var note = period.Note ?? period.Basis?.Note ?? item.Kind.NoteOf(period.Content);
         return note is null ? null : RuleSources.Translate(language, note);

@@ -1,5 +1,5 @@
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Rules;
@@ -15,10 +15,10 @@ public sealed record OverrideTableView(
 internal static class OverrideTables
 {
     public static IReadOnlyList<OverrideTableView> Build(
-        OwnKind kind,
+        OverrideKind kind,
         string key,
         JsonElement content,
-        OwnLook context,
+        OverrideContext context,
         Language language
     )
     {

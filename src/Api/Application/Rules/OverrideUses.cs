@@ -3,12 +3,12 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>A procedure and the places of its workflow that use an item.</summary>
-public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Places)
+public sealed record UsingProcedure(WorkflowGraph Drawing, ImmutableArray<UsedAt> Places)
 {
     public Definition Definition => Drawing.Definition;
     public IEnumerable<string> Steps => Places.Select(place => place.Node).OfType<string>().Distinct();
@@ -22,15 +22,15 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
 {
     private sealed record Cache(
         string Version,
-        ImmutableArray<Drawing> Versions,
-        ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses
+        ImmutableArray<WorkflowGraph> Versions,
+        ConcurrentDictionary<(OverrideKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses
     );
 
     private volatile Cache? cache;
 
     /// <summary>The procedures that use an item, in the order of their names.</summary>
     public async Task<ImmutableArray<UsingProcedure>> ListAsync(
-        OwnKind kind,
+        OverrideKind kind,
         string key,
         CancellationToken cancel = default
     )
@@ -58,13 +58,13 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
             return cached;
         var facts = ReferenceDataCache.CheckFacts(current, null);
         // a published version never changes, so only new ones are read
-        var drawings = (cache?.Versions ?? []).ToDictionary(
-            drawing => drawing.Definition.VersionId,
-            drawing => drawing.With(facts)
+        var workflows = (cache?.Versions ?? []).ToDictionary(
+            graph => graph.Definition.VersionId,
+            graph => graph.With(facts)
         );
-        var unread = definitions.Select(definition => definition.VersionId).Except(drawings.Keys);
+        var unread = definitions.Select(definition => definition.VersionId).Except(workflows.Keys);
         foreach (var (versionId, json) in await versions.JsonAsync(unread, cancel))
-            drawings[versionId] = new(
+            workflows[versionId] = new(
                 current.Definitions.Find(versionId)!,
                 new(() => WorkflowDocument.Parse(json)),
                 facts
@@ -74,8 +74,8 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
             [
                 .. definitions
                     .OrderBy(definition => definition.Name.Vi, StringComparer.InvariantCultureIgnoreCase)
-                    .Select(definition => drawings.GetValueOrDefault(definition.VersionId))
-                    .OfType<Drawing>(),
+                    .Select(definition => workflows.GetValueOrDefault(definition.VersionId))
+                    .OfType<WorkflowGraph>(),
             ],
             new()
         );

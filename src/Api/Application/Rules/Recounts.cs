@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -86,7 +86,7 @@ public sealed class Recounts(
             await settings.SetAsync(CountedEditionSetting, edition, round.Cancel);
     }
 
-    private async Task ApplyCalendarChangeAsync(CalendarChange change, Round round)
+    private async Task ApplyCalendarChangeAsync(StoredCalendarChange change, Round round)
     {
         var tried = new HashSet<CaseId>();
         var failed = new HashSet<CaseId>();
@@ -129,7 +129,7 @@ public sealed class Recounts(
         var allSucceeded = true;
         foreach (var entry in current.Overrides.Entries.Where(entry => entry.Number > lastRecounted))
         {
-            if (OwnKinds.Find(entry.Kind) is { } kind && kind.CountsBy(entry.Key) is { } rule)
+            if (OverrideKinds.Find(entry.Kind) is { } kind && kind.CountsBy(entry.Key) is { } rule)
             {
                 var words = entry.Content is { } content
                     ? kind.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi
@@ -152,7 +152,7 @@ public sealed class Recounts(
     /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
     /// Comparing them asks the engine about thousands of cases, so only the first start with these files does it.
     /// </summary>
-    private async Task<bool> ApplyCalendarFilesAsync(IEnumerable<CalendarChange> applied, Round round)
+    private async Task<bool> ApplyCalendarFilesAsync(IEnumerable<StoredCalendarChange> applied, Round round)
     {
         var inUse = $"{referenceData.CalendarDigest} {editions.Current.Name} {typeof(Engine).Module.ModuleVersionId}";
         if (await settings.GetAsync(ComparedSetting, round.Cancel) == inUse)

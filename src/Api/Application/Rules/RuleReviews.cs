@@ -3,7 +3,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -44,7 +44,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
     );
 
     /// <param name="Held">the item's content today</param>
-    private sealed record Outdated(OwnThing Thing, Stretch Held, Generation InForce);
+    private sealed record Outdated(OverridableItem Thing, ContentPeriod Held, Generation InForce);
 
     /// <summary>The longest list comes first.</summary>
     public IReadOnlyList<RuleReviewView> List(Language language)
@@ -52,7 +52,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         var context = referenceData.Current.ContextOn(clock.Today);
         return
         [
-            .. from item in OwnKinds.All.Where(kind => kind.HasBasis).SelectMany(context.All)
+            .. from item in OverrideKinds.All.Where(kind => kind.HasBasis).SelectMany(context.All)
             let outdated = OutdatedOf(item, context)
             where outdated is not null
             let words = item.Kind.Words(item.Key, outdated.Held.Content, context).In(language)
@@ -89,10 +89,10 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
 
         await referenceData.RefreshAsync(cancel);
         var context = referenceData.Current.ContextOn(clock.Today);
-        var entries = new List<OwnEntry>();
+        var entries = new List<OverrideEntry>();
         foreach (var value in chosen.DistinctBy(value => (value.Kind, value.Key)))
         {
-            if (OwnKinds.Find(value.Kind ?? "") is not { } kind || context.Find(kind, value.Key ?? "") is not { } item)
+            if (OverrideKinds.Find(value.Kind ?? "") is not { } kind || context.Find(kind, value.Key ?? "") is not { } item)
                 return Refusals.NotFound;
             if (OutdatedOf(item, context) is { } outdated)
                 entries.Add(Confirmation(outdated, value.Article, context.Layer.Last + 1 + entries.Count, viewer));
@@ -102,14 +102,14 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         return refusal is null ? new ValuesConfirmed(entries.Count) : refusal;
     }
 
-    private static Outdated? OutdatedOf(OwnThing item, OwnLook context) =>
+    private static Outdated? OutdatedOf(OverridableItem item, OverrideContext context) =>
         item.On(context.Today) is { } period
         && context.Rules.Regulations.Replacing(period.Basis, context.Today) is { } inForce
             ? new(item, period, inForce)
             : null;
 
     /// <summary>The entry covers the days on which both the value and the new regulation apply, so no day gets another value.</summary>
-    private OwnEntry Confirmation(Outdated outdated, string? article, int number, Viewer viewer)
+    private OverrideEntry Confirmation(Outdated outdated, string? article, int number, Viewer viewer)
     {
         var (item, period, inForce) = outdated;
         var from = period.From > inForce.FirstDay ? period.From.Value : inForce.FirstDay;

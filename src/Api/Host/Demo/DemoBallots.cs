@@ -19,9 +19,9 @@ internal static class DemoBallots
             Elect(counts, (int)data["valid"]!);
         if (@case.Subject.Person is not { } person)
             return;
-        var isExcellent = DemoStory.Rates(@case.Organisation) && person.Value % OneExcellentIn == 0;
+        var isExcellent = DemoScenario.Rates(@case.Organisation) && person.Value % OneExcellentIn == 0;
         var rating = isExcellent ? Excellent : Good;
-        var (example, grade) = @case.Procedure == DemoStory.Discipline ? (Expulsion, Reprimand) : (Excellent, rating);
+        var (example, grade) = @case.Procedure == DemoScenario.Discipline ? (Expulsion, Reprimand) : (Excellent, rating);
         string[] graded = [.. data.Where(field => field.Value?.ToString() == example).Select(field => field.Key)];
         foreach (var name in graded)
             data[name] = grade;

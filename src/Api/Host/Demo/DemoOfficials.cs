@@ -15,7 +15,7 @@ internal sealed class DemoOfficials(
     ReferenceDataCache referenceData,
     ViewContexts views,
     DemoActor actor,
-    DemoStories stories,
+    DemoScenarios stories,
     DemoEvents events,
     DemoMode demo
 )
@@ -31,7 +31,7 @@ internal sealed class DemoOfficials(
     private const int RoutineSlowdown = 4;
 
     /// <summary>The year's quarters are already over when these cases open, so the officials do them without delay.</summary>
-    private const string UndelayedProcedure = DemoStory.LeaderRating;
+    private const string UndelayedProcedure = DemoScenario.LeaderRating;
 
     private readonly HashSet<(CaseId, int)> refusedTasks = [];
     private readonly Dictionary<CaseId, CaseState> cachedStates = [];
@@ -79,7 +79,7 @@ internal sealed class DemoOfficials(
             .Where(@case =>
                 @case.RunningVersion is not null
                 && @case.Procedure != DemoOwnProcedure.Id
-                && DemoStory.Find(@case.Procedure, @case.Organisation) is null
+                && DemoScenario.Find(@case.Procedure, @case.Organisation) is null
             )
             .ToArray();
         var changed = running.Where(@case => cachedStates.GetValueOrDefault(@case.Id)?.Version != @case.RunningVersion);

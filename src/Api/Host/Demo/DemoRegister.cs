@@ -32,7 +32,7 @@ internal static class DemoRegister
         {
             Records = province
                 .Congresses()
-                .Where(congress => !(demo.LivedIn && DemoStory.HoldsCongress(congress.Organisation))),
+                .Where(congress => !(demo.LivedIn && DemoScenario.HoldsCongress(congress.Organisation))),
             MemberRecords = Ratings(demo, province),
         };
     }
@@ -46,7 +46,7 @@ internal static class DemoRegister
             return demo.Full ? [] : DemoRatings.Build(province.Members());
         var ratings = demo.Full ? DemoRatings.Build(province.Members(), years: 1) : DemoRatings.Build(province.Members());
         return ratings.Where(rating =>
-            rating.Record.From.Year != DemoRatings.LastYear || !DemoStory.Rates(rating.Member.Cell)
+            rating.Record.From.Year != DemoRatings.LastYear || !DemoScenario.Rates(rating.Member.Cell)
         );
     }
 }

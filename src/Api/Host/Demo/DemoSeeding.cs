@@ -15,7 +15,7 @@ internal static class DemoSeeding
 {
     public static IServiceCollection AddDemo(this IServiceCollection services)
     {
-        foreach (var showcase in DemoStory.Showcases)
+        foreach (var showcase in DemoScenario.Showcases)
             services.AddSingleton(showcase);
         return services
             .AddSingleton<DemoActor>()
@@ -23,7 +23,7 @@ internal static class DemoSeeding
             .AddSingleton<DemoEvents>()
             .AddSingleton<IExampleWords, DemoExamples>()
             .AddSingleton<DemoOwnProcedure>()
-            .AddSingleton<DemoStories>()
+            .AddSingleton<DemoScenarios>()
             .AddSingleton<DemoOfficials>()
             .AddSingleton<DemoMeetings>()
             .AddSingleton<DemoPast>()

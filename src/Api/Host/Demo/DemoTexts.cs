@@ -73,8 +73,8 @@ internal static class DemoTexts
                 "agenda" => "Tổng kết nhiệm kỳ; phương hướng nhiệm kỳ mới; bầu chi ủy, bí thư, phó bí thư.",
                 "summary" or "violation" or "fact" =>
                     "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
-                "keptAt" or "proofKeptAt" or "minutesKeptAt" when @case.Procedure == DemoStory.Discipline => Cabinet,
-                _ when @case.Procedure == DemoStory.Discipline && field.Type == FieldType.LongText =>
+                "keptAt" or "proofKeptAt" or "minutesKeptAt" when @case.Procedure == DemoScenario.Discipline => Cabinet,
+                _ when @case.Procedure == DemoScenario.Discipline && field.Type == FieldType.LongText =>
                     "Đồng chí nhận khuyết điểm và hứa sửa chữa.",
                 _ => null,
             };

@@ -229,7 +229,7 @@ internal static class DefinitionEndpoints
             {
                 "VERSION" => Ordered(found, version => version.Version, isDescending),
                 "CREATED" or "CREATEDAT" => Ordered(found, version => version.CreatedAt.Milliseconds, isDescending),
-                _ => Ordered(found, version => Folded.Fold(version.Name), isDescending),
+                _ => Ordered(found, version => TextFolding.Fold(version.Name), isDescending),
             },
         ];
         var size = pageSize is > 0 and <= 1000 ? pageSize.Value : all.Length;

@@ -14,7 +14,7 @@ internal static class HealthCommands
     {
         var ofInstallation = await services.GetRequiredService<Doctor>().CheckAsync();
         var ofSender = await services.GetRequiredService<SenderDomainChecks>().RunAsync();
-        Check[] checks = [.. ofInstallation.Concat(ofSender).OrderByDescending(check => check.Urgency)];
+        HealthFinding[] checks = [.. ofInstallation.Concat(ofSender).OrderByDescending(check => check.Urgency)];
         var site = PublicAddress.Read(services.GetRequiredService<IConfiguration>())?.AbsoluteUri.TrimEnd('/');
         foreach (var check in checks)
         {

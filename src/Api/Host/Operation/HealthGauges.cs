@@ -25,6 +25,6 @@ internal sealed class HealthGauges
         );
     }
 
-    private static Measurement<int> MeasurementOf(Check check) =>
+    private static Measurement<int> MeasurementOf(HealthFinding check) =>
         new((int)check.Urgency, new KeyValuePair<string, object?>("check", check.Id));
 }

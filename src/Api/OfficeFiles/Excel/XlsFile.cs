@@ -11,7 +11,7 @@ internal sealed class XlsFile : TableFile
 {
     private readonly string path;
     private readonly List<SheetName> sheets = [];
-    private readonly List<Merge[]> merges = [];
+    private readonly List<MergedRange[]> merges = [];
     private readonly List<string> headers = [];
 
     // the library asks for Windows' code pages by their numbers
@@ -34,7 +34,7 @@ internal sealed class XlsFile : TableFile
 
     public override IReadOnlyList<SheetName> Sheets => sheets;
 
-    public override IReadOnlyList<Merge> Merges(int sheet) => merges[sheet];
+    public override IReadOnlyList<MergedRange> Merges(int sheet) => merges[sheet];
 
     public override string PageHeader(int sheet) => headers[sheet];
 
@@ -88,7 +88,7 @@ internal sealed class XlsFile : TableFile
     }
 
     /// <summary>The library counts rows from 0, and we count them from 1.</summary>
-    private static Merge MergeOf(CellRange range) =>
+    private static MergedRange MergeOf(CellRange range) =>
         new(range.FromRow + 1, range.FromColumn, range.ToRow + 1, range.ToColumn);
 
     /// <summary>The library throws exceptions of many kinds for a damaged file. Each becomes a refusal.</summary>

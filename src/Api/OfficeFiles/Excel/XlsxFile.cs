@@ -16,7 +16,7 @@ internal sealed partial class XlsxFile : TableFile
 
     private readonly string path;
     private readonly List<(SheetName Name, string Entry)> sheets = [];
-    private readonly Dictionary<int, List<Merge>> merges = [];
+    private readonly Dictionary<int, List<MergedRange>> merges = [];
     private readonly Dictionary<int, string> headers = [];
     private readonly XlsxStrings strings = new();
     private readonly XlsxStyles styles = new();
@@ -65,7 +65,7 @@ internal sealed partial class XlsxFile : TableFile
 
     public override IReadOnlyList<SheetName> Sheets { get; }
 
-    public override IReadOnlyList<Merge> Merges(int sheet) => merges.GetValueOrDefault(sheet) ?? [];
+    public override IReadOnlyList<MergedRange> Merges(int sheet) => merges.GetValueOrDefault(sheet) ?? [];
 
     public override string PageHeader(int sheet) => headers.GetValueOrDefault(sheet) ?? "";
 
@@ -75,7 +75,7 @@ internal sealed partial class XlsxFile : TableFile
         using var xml = BoundedXml.Open(Part(zip, sheets[sheet].Entry));
         var row = new TableFileRow();
         var text = new XmlText();
-        var sheetMerges = new List<Merge>();
+        var sheetMerges = new List<MergedRange>();
         var header = "";
         var number = 0;
         while (xml.Read())
@@ -227,11 +227,11 @@ internal sealed partial class XlsxFile : TableFile
     internal static string ColumnLetters(int column) =>
         column < 26 ? ((char)('A' + column)).ToString() : ColumnLetters(column / 26 - 1) + (char)('A' + column % 26);
 
-    private static Merge? ParseMerge(string? reference)
+    private static MergedRange? ParseMerge(string? reference)
     {
         if (reference?.Split(':') is not [var from, var to] || Row(from) is not { } first || Row(to) is not { } last)
             return null;
-        return new Merge(first, ColumnOf(from), last, ColumnOf(to));
+        return new MergedRange(first, ColumnOf(from), last, ColumnOf(to));
 
         static int? Row(string cell) =>
             int.TryParse(

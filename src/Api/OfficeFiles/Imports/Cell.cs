@@ -72,7 +72,7 @@ public sealed class TableFileRow
 }
 
 /// <summary>Cells that were joined into one; columns and rows from the first to the last, both included. Columns count from 0.</summary>
-public readonly record struct Merge(int Row, int Column, int LastRow, int LastColumn);
+public readonly record struct MergedRange(int Row, int Column, int LastRow, int LastColumn);
 
 internal sealed record SheetName(string Name, bool Hidden);
 
@@ -85,7 +85,7 @@ internal abstract class TableFile
     public abstract IEnumerable<TableFileRow> Rows(int sheet);
 
     /// <summary>Returns the merged cells. They are known only after all rows of the sheet have been read.</summary>
-    public virtual IReadOnlyList<Merge> Merges(int sheet) => [];
+    public virtual IReadOnlyList<MergedRange> Merges(int sheet) => [];
 
     /// <summary>Returns the header that is printed on each page. It is known only after all rows have been read.</summary>
     public virtual string PageHeader(int sheet) => "";

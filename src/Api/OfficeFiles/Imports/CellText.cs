@@ -43,7 +43,7 @@ public static class CellText
     public static string Key(string text)
     {
         var key = new StringBuilder(text.Length);
-        foreach (var letter in Folded.Fold(text))
+        foreach (var letter in TextFolding.Fold(text))
         {
             if (!char.IsLetterOrDigit(letter))
             {

@@ -44,7 +44,7 @@ internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
     private string MeaningOfRest(ListColumn column)
     {
         var isSecretNumber =
-            ColumnTitles.Match(column.Title, kind).Field is Field.PersonalId or Field.CardNumber
+            ColumnTitles.Match(column.Title, kind).Field is ImportField.PersonalId or ImportField.CardNumber
             || values[column.Position]!.All(IdentityNumber().IsMatch);
         return kind == ListKind.Members && !isSecretNumber ? ColumnMeanings.Own : ColumnMeanings.Ignore;
     }

@@ -19,43 +19,43 @@ public static class ColumnMeanings
 
     private const int MaxTitleLength = 100;
 
-    private static readonly (Field Field, Text Label)[] OfMembers =
+    private static readonly (ImportField Field, Text Label)[] OfMembers =
     [
-        (Field.Name, new("Họ và tên", "Full name")),
-        (Field.FamilyName, new("Họ và chữ đệm", "Family and middle names")),
-        (Field.GivenName, new("Tên", "Given name")),
-        (Field.BirthDate, new("Ngày sinh", "Date of birth")),
-        (Field.Male, new("Nam: ngày sinh hoặc đánh dấu", "Men: date of birth or a mark")),
-        (Field.Female, new("Nữ: ngày sinh hoặc đánh dấu", "Women: date of birth or a mark")),
-        (Field.Sex, new("Giới tính", "Sex")),
-        (Field.Ethnicity, new("Dân tộc", "Ethnicity")),
-        (Field.Cell, new("Chi bộ", "Cell")),
-        (Field.CellCode, new("Mã chi bộ", "Cell code")),
-        (Field.JoinDate, new("Ngày vào Đảng", "Date of admission")),
-        (Field.OfficialDate, new("Ngày chính thức", "Full member since")),
-        (Field.DecisionDate, new("Ngày quyết định kết nạp", "Admission decision date")),
-        (Field.State, new("Trạng thái", "Status")),
-        (Field.PersonalId, new("Số định danh cá nhân", "Identity number")),
-        (Field.CardNumber, new("Số thẻ đảng viên", "Card number")),
-        (Field.MemberNumber, new("Số lý lịch", "Member number")),
-        (Field.Post, new("Chức vụ trong Đảng", "Party post")),
-        (Field.Email, new("Thư điện tử", "Email")),
-        (Field.Order, new("Số thứ tự", "Row number")),
+        (ImportField.Name, new("Họ và tên", "Full name")),
+        (ImportField.FamilyName, new("Họ và chữ đệm", "Family and middle names")),
+        (ImportField.GivenName, new("Tên", "Given name")),
+        (ImportField.BirthDate, new("Ngày sinh", "Date of birth")),
+        (ImportField.Male, new("Nam: ngày sinh hoặc đánh dấu", "Men: date of birth or a mark")),
+        (ImportField.Female, new("Nữ: ngày sinh hoặc đánh dấu", "Women: date of birth or a mark")),
+        (ImportField.Sex, new("Giới tính", "Sex")),
+        (ImportField.Ethnicity, new("Dân tộc", "Ethnicity")),
+        (ImportField.Cell, new("Chi bộ", "Cell")),
+        (ImportField.CellCode, new("Mã chi bộ", "Cell code")),
+        (ImportField.JoinDate, new("Ngày vào Đảng", "Date of admission")),
+        (ImportField.OfficialDate, new("Ngày chính thức", "Full member since")),
+        (ImportField.DecisionDate, new("Ngày quyết định kết nạp", "Admission decision date")),
+        (ImportField.State, new("Trạng thái", "Status")),
+        (ImportField.PersonalId, new("Số định danh cá nhân", "Identity number")),
+        (ImportField.CardNumber, new("Số thẻ đảng viên", "Card number")),
+        (ImportField.MemberNumber, new("Số lý lịch", "Member number")),
+        (ImportField.Post, new("Chức vụ trong Đảng", "Party post")),
+        (ImportField.Email, new("Thư điện tử", "Email")),
+        (ImportField.Order, new("Số thứ tự", "Row number")),
     ];
 
-    private static readonly (Field Field, Text Label)[] OfOrganisations =
+    private static readonly (ImportField Field, Text Label)[] OfOrganisations =
     [
-        (Field.Name, new("Tên tổ chức đảng", "Name")),
-        (Field.NameEn, new("Tên tiếng Anh", "English name")),
-        (Field.Code, new("Mã tổ chức đảng", "Code")),
-        (Field.Parent, new("Trực thuộc", "Parent organisation")),
-        (Field.Type, new("Loại tổ chức", "Type")),
-        (Field.Kind, new("Loại hình cơ sở", "Category")),
-        (Field.Area, new("Khu vực", "Area")),
-        (Field.Flags, new("Đặc điểm", "Attributes")),
-        (Field.Founded, new("Ngày thành lập", "Founded")),
-        (Field.Members, new("Số đảng viên", "Number of members")),
-        (Field.Order, new("Số thứ tự", "Row number")),
+        (ImportField.Name, new("Tên tổ chức đảng", "Name")),
+        (ImportField.NameEn, new("Tên tiếng Anh", "English name")),
+        (ImportField.Code, new("Mã tổ chức đảng", "Code")),
+        (ImportField.Parent, new("Trực thuộc", "Parent organisation")),
+        (ImportField.Type, new("Loại tổ chức", "Type")),
+        (ImportField.Kind, new("Loại hình cơ sở", "Category")),
+        (ImportField.Area, new("Khu vực", "Area")),
+        (ImportField.Flags, new("Đặc điểm", "Attributes")),
+        (ImportField.Founded, new("Ngày thành lập", "Founded")),
+        (ImportField.Members, new("Số đảng viên", "Number of members")),
+        (ImportField.Order, new("Số thứ tự", "Row number")),
     ];
 
     private static readonly FrozenDictionary<string, string> DetailsByTitle = MemberDetails
@@ -74,16 +74,16 @@ public static class ColumnMeanings
         return choices.Append(new(Ignore, new("Không nhập cột này", "Do not import")));
     }
 
-    internal static string IdOf(Field field) => JsonNamingPolicy.CamelCase.ConvertName(field.ToString());
+    internal static string IdOf(ImportField field) => JsonNamingPolicy.CamelCase.ConvertName(field.ToString());
 
-    /// <summary>The field of a meaning; <see cref="Field.Unknown"/> for the others.</summary>
-    internal static Field FieldOf(string? meaning, ListKind kind) =>
+    /// <summary>The field of a meaning; <see cref="ImportField.Unknown"/> for the others.</summary>
+    internal static ImportField FieldOf(string? meaning, ListKind kind) =>
         FieldsOf(kind).FirstOrDefault(entry => IdOf(entry.Field) == meaning).Field;
 
     /// <summary>Returns the meaning that a title usually has, and the rank of the match. Null if the title is unknown.</summary>
     internal static (string Meaning, int Rank)? Propose(string title, ListKind kind)
     {
-        if (ColumnTitles.Match(title, kind) is (not (Field.Unknown or Field.Remark) and var field, var rank))
+        if (ColumnTitles.Match(title, kind) is (not (ImportField.Unknown or ImportField.Remark) and var field, var rank))
             return (IdOf(field), rank);
         if (title == FaultyRows.Reason)
             return (Ignore, 0);
@@ -111,7 +111,7 @@ public static class ColumnMeanings
         }
     }
 
-    private static (Field Field, Text Label)[] FieldsOf(ListKind kind) =>
+    private static (ImportField Field, Text Label)[] FieldsOf(ListKind kind) =>
         kind == ListKind.Members ? OfMembers : OfOrganisations;
 
     /// <summary>Lists often put "Trình độ" above several columns.</summary>

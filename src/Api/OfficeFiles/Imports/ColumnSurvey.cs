@@ -27,7 +27,7 @@ public sealed record SheetPlan(
 
     /// <summary>A column has a tick for each woman, so the other people are men.</summary>
     public bool MarksWomen { get; set; }
-    public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(merge => merge.Row);
+    public ILookup<int, MergedRange> Merges { get; set; } = Array.Empty<MergedRange>().ToLookup(merge => merge.Row);
 
     /// <summary>The columns that are stored as details of a member, each with the id of its detail.</summary>
     public ImmutableArray<(int Column, string Id)> Details { get; set; } = [];
@@ -35,9 +35,9 @@ public sealed record SheetPlan(
     /// <summary>The name in a row, in the characters of its font.</summary>
     public string TypedName(TableFileRow row)
     {
-        return Raw(Field.Name) ?? $"{Raw(Field.FamilyName)} {Raw(Field.GivenName)}";
+        return Raw(ImportField.Name) ?? $"{Raw(ImportField.FamilyName)} {Raw(ImportField.GivenName)}";
 
-        string? Raw(Field field) => Header[field] is >= 0 and var column ? row[column].Raw : null;
+        string? Raw(ImportField field) => Header[field] is >= 0 and var column ? row[column].Raw : null;
     }
 
     /// <param name="font">null: the sheet's</param>
@@ -66,25 +66,25 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             MonthFirst,
             TwoDigits,
             Filled;
-        public (string Name, KnownDay Day, Field Field)? Example,
+        public (string Name, KnownDay Day, ImportField Field)? Example,
             TextExample;
     }
 
     private readonly Dictionary<int, DateColumn> columns = [];
 
     public int ExchangedCells { get; private set; }
-    public (string Name, KnownDay Day, Field Field)? Example { get; private set; }
+    public (string Name, KnownDay Day, ImportField Field)? Example { get; private set; }
     public bool MarksFullMembers { get; private set; }
     public int Rows { get; private set; }
 
-    private static readonly Field[] DateFields =
+    private static readonly ImportField[] DateFields =
     [
-        Field.BirthDate,
-        Field.Male,
-        Field.Female,
-        Field.JoinDate,
-        Field.OfficialDate,
-        Field.DecisionDate,
+        ImportField.BirthDate,
+        ImportField.Male,
+        ImportField.Female,
+        ImportField.JoinDate,
+        ImportField.OfficialDate,
+        ImportField.DecisionDate,
     ];
 
     public void Inspect(TableFileRow row)
@@ -96,14 +96,14 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
         var hasDateInWords = false;
         for (var column = 0; column < row.Width; column++)
             filled += row[column].IsEmpty ? 0 : 1;
-        var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);
+        var name = plan.Text(row[header[ImportField.Name] >= 0 ? header[ImportField.Name] : Math.Max(0, header[ImportField.GivenName])]);
         foreach (var field in DateFields)
         {
             var column = header[field];
             if (column < 0 || row[column] is not { IsEmpty: false, Kind: not CellKind.Error } cell)
                 continue;
             var text = cell.Kind == CellKind.Day ? "" : plan.Text(cell);
-            if (field == Field.Female && cell.Kind != CellKind.Day && MemberWords.IsMark(text))
+            if (field == ImportField.Female && cell.Kind != CellKind.Day && MemberWords.IsMark(text))
             {
                 plan.MarksWomen = true;
                 continue;
@@ -113,16 +113,16 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             hasDateInDigits |=
                 (isDate && !text.Any(char.IsLetter))
                 || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
-            MarksFullMembers |= isDate && field == Field.OfficialDate;
+            MarksFullMembers |= isDate && field == ImportField.OfficialDate;
         }
-        if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
+        if (header[ImportField.State] is >= 0 and var state && !row[state].IsEmpty)
             MarksFullMembers |= MemberWords.State(plan.Text(row[state])) is { State: not null };
         // the last person in a list may have no dates, but still has a row number
         var continuesList =
             plan.LastRow == row.Number - 1
             && plan.LastRow > header.LastRow
             && name.Length > 0
-            && header[Field.Order] is >= 0 and var order
+            && header[ImportField.Order] is >= 0 and var order
             && int.TryParse(row[order].Text, out _)
             && !OrganisationNames.IsName(name)
             && !RowWords.IsSum(name);
@@ -130,7 +130,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             plan.LastRow = row.Number;
     }
 
-    private bool TryCountDate(int number, in Cell cell, string text, Field field, string name)
+    private bool TryCountDate(int number, in Cell cell, string text, ImportField field, string name)
     {
         if (!columns.TryGetValue(number, out var column))
             columns[number] = column = new DateColumn();
@@ -150,7 +150,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             column.MonthFirst++;
             return true;
         }
-        MarksFullMembers |= field == Field.JoinDate && days.Value.Length > 1;
+        MarksFullMembers |= field == ImportField.JoinDate && days.Value.Length > 1;
         if (day.Part != KnownPart.Day)
             return true;
         if (cell.Kind != CellKind.Day)
@@ -211,7 +211,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
         }
     }
 
-    public void End(IReadOnlyList<Merge> merges)
+    public void End(IReadOnlyList<MergedRange> merges)
     {
         plan.Merges = merges
             .Where(merge => merge.LastRow > merge.Row && merge.Row > plan.Header.LastRow)
@@ -228,7 +228,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
                 // prefer a birth date as the example, because it helps the user most to answer
                 if (
                     Example is null
-                    || (column.Example!.Value.Field <= Field.Female && Example.Value.Field > Field.Female)
+                    || (column.Example!.Value.Field <= ImportField.Female && Example.Value.Field > ImportField.Female)
                 )
                     Example = column.Example;
             }
@@ -243,9 +243,9 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             if (
                 column.TwoDigits == column.Filled
                 && (
-                    number == plan.Header[Field.BirthDate]
-                    || number == plan.Header[Field.Male]
-                    || number == plan.Header[Field.Female]
+                    number == plan.Header[ImportField.BirthDate]
+                    || number == plan.Header[ImportField.Male]
+                    || number == plan.Header[ImportField.Female]
                 )
             )
                 plan.TwoDigitColumns.Add(number);

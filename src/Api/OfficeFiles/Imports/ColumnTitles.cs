@@ -4,7 +4,7 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>What a column of a list can be.</summary>
-public enum Field
+public enum ImportField
 {
     Unknown,
     Order,
@@ -52,16 +52,16 @@ public enum Field
 internal static class ColumnTitles
 {
     /// <summary>The columns of a member list that mean the same in every table about people.</summary>
-    private static readonly Field[] InAnyTable =
+    private static readonly ImportField[] InAnyTable =
     [
-        Field.Name,
-        Field.BirthDate,
-        Field.Cell,
-        Field.Sex,
-        Field.PersonalId,
-        Field.CardNumber,
-        Field.MemberNumber,
-        Field.Email,
+        ImportField.Name,
+        ImportField.BirthDate,
+        ImportField.Cell,
+        ImportField.Sex,
+        ImportField.PersonalId,
+        ImportField.CardNumber,
+        ImportField.MemberNumber,
+        ImportField.Email,
     ];
 
     private static readonly Dictionary<string, string> Abbreviations = new()
@@ -88,81 +88,81 @@ internal static class ColumnTitles
         }.Select(titles => Array.ConvertAll(titles.Split('|'), KeyOf)),
     ];
 
-    private static readonly FrozenDictionary<string, (Field Field, int Rank)> OfMembers = Table(
-        (Field.Order, "STT|TT|Số TT|Số thứ tự|No"),
-        (Field.Remark, "Ghi chú"),
+    private static readonly FrozenDictionary<string, (ImportField Field, int Rank)> OfMembers = Table(
+        (ImportField.Order, "STT|TT|Số TT|Số thứ tự|No"),
+        (ImportField.Remark, "Ghi chú"),
         (
-            Field.Name,
+            ImportField.Name,
             "Họ và tên|Họ tên|Họ và tên khai sinh|Họ tên khai sinh|Họ và tên đảng viên|Họ tên đảng viên|Họ, chữ đệm và tên|Họ, chữ đệm và tên khai sinh|Họ đệm và tên|Tên đảng viên|"
                 + "Họ và tên đang dùng|Họ tên đang dùng|Họ và tên thường dùng|Họ tên thường dùng"
         ),
-        (Field.FamilyName, "Họ đệm|Họ và chữ đệm|Họ, chữ đệm|Họ và đệm|Họ và tên đệm|Họ"),
-        (Field.GivenName, "Tên"),
+        (ImportField.FamilyName, "Họ đệm|Họ và chữ đệm|Họ, chữ đệm|Họ và đệm|Họ và tên đệm|Họ"),
+        (ImportField.GivenName, "Tên"),
         (
-            Field.BirthDate,
+            ImportField.BirthDate,
             "Ngày sinh|Ngày, tháng, năm sinh|Ngày tháng năm sinh|Sinh ngày|Ngày/tháng/năm sinh|Năm sinh|NTNS"
         ),
-        (Field.Male, "Ngày sinh Nam|Ngày, tháng, năm sinh Nam|Năm sinh Nam|Giới tính Nam|Nam"),
-        (Field.Female, "Ngày sinh Nữ|Ngày, tháng, năm sinh Nữ|Năm sinh Nữ|Giới tính Nữ|Nữ|Là nữ"),
+        (ImportField.Male, "Ngày sinh Nam|Ngày, tháng, năm sinh Nam|Năm sinh Nam|Giới tính Nam|Nam"),
+        (ImportField.Female, "Ngày sinh Nữ|Ngày, tháng, năm sinh Nữ|Năm sinh Nữ|Giới tính Nữ|Nữ|Là nữ"),
         (
-            Field.Cell,
+            ImportField.Cell,
             "Chi bộ|Chi bộ đang sinh hoạt|Chi bộ sinh hoạt|Sinh hoạt tại chi bộ|Tên chi bộ|Thuộc chi bộ|Nơi sinh hoạt|Nơi đang sinh hoạt|Đơn vị sinh hoạt|Tổ chức đảng đang sinh hoạt|Đơn vị"
         ),
-        (Field.CellCode, "Mã chi bộ|Mã tổ chức đảng|Mã TCĐ|Mã đơn vị"),
+        (ImportField.CellCode, "Mã chi bộ|Mã tổ chức đảng|Mã TCĐ|Mã đơn vị"),
         (
-            Field.JoinDate,
+            ImportField.JoinDate,
             "Ngày vào Đảng|Ngày kết nạp|Ngày vào Đảng (dự bị)|Ngày vào Đảng, ngày chính thức|Ngày kết nạp, ngày chính thức|Ngày vào Đảng dự bị, chính thức|Ngày kết nạp Đảng|Ngày kết nạp vào Đảng|"
                 + "Ngày, tháng, năm vào Đảng|Ngày vào Đảng Cộng sản Việt Nam|Ngày vào ĐCSVN|Ngày vào Đảng Kết nạp|Vào Đảng|Vào Đảng Dự bị|Ngày dự bị|Năm vào Đảng"
         ),
         (
-            Field.OfficialDate,
+            ImportField.OfficialDate,
             "Ngày chính thức|Ngày vào Đảng (chính thức)|Ngày, tháng, năm vào Đảng Chính thức|Ngày công nhận|Ngày công nhận chính thức|Ngày công nhận đảng viên chính thức|Ngày chuyển chính thức|"
                 + "Ngày kết nạp Chính thức|Vào Đảng Chính thức|Chính thức"
         ),
-        (Field.DecisionDate, "Ngày quyết định kết nạp|Ngày QĐ kết nạp|Ngày quyết định|Ngày QĐ"),
+        (ImportField.DecisionDate, "Ngày quyết định kết nạp|Ngày QĐ kết nạp|Ngày quyết định|Ngày QĐ"),
         (
-            Field.State,
+            ImportField.State,
             "Trạng thái|Tình trạng|Loại đảng viên|Trạng thái đảng viên|Tình trạng sinh hoạt|Diện đảng viên|Tình trạng đảng viên|Trạng thái sinh hoạt"
         ),
         (
-            Field.PersonalId,
+            ImportField.PersonalId,
             "Số định danh cá nhân|Số định danh|Mã định danh cá nhân|Số CCCD|CCCD|Số căn cước|Số căn cước công dân|Căn cước công dân|Căn cước|CMND/CCCD|Số CMND/CCCD|CCCD/CMND|Số CCCD/CMND|Số định danh cá nhân/CCCD|"
                 + "Số CMND|CMND"
         ),
-        (Field.CardNumber, "Số thẻ đảng viên|Số thẻ ĐV|Số TĐV|Số thẻ Đảng|Thẻ đảng viên|Số thẻ"),
-        (Field.MemberNumber, "Số lý lịch|Số lý lịch đảng viên|Số LL|Số LLĐV"),
-        (Field.Sex, "Giới tính|Nam/Nữ|Phái"),
-        (Field.Ethnicity, "Dân tộc"),
+        (ImportField.CardNumber, "Số thẻ đảng viên|Số thẻ ĐV|Số TĐV|Số thẻ Đảng|Thẻ đảng viên|Số thẻ"),
+        (ImportField.MemberNumber, "Số lý lịch|Số lý lịch đảng viên|Số LL|Số LLĐV"),
+        (ImportField.Sex, "Giới tính|Nam/Nữ|Phái"),
+        (ImportField.Ethnicity, "Dân tộc"),
         (
-            Field.Post,
+            ImportField.Post,
             "Chức vụ trong Đảng|Chức vụ Đảng|Chức vụ đảng hiện nay|Chức danh trong Đảng|Chức vụ trong cấp ủy|Chức danh|Chức vụ"
         ),
-        (Field.Email, "Thư điện tử|Email|E-mail|Địa chỉ email|Địa chỉ thư điện tử|Hộp thư điện tử")
+        (ImportField.Email, "Thư điện tử|Email|E-mail|Địa chỉ email|Địa chỉ thư điện tử|Hộp thư điện tử")
     );
 
-    private static readonly FrozenDictionary<string, (Field Field, int Rank)> OfOrganisations = Table(
-        (Field.Order, "STT|TT|Số TT|Số thứ tự|No"),
-        (Field.Remark, "Ghi chú"),
+    private static readonly FrozenDictionary<string, (ImportField Field, int Rank)> OfOrganisations = Table(
+        (ImportField.Order, "STT|TT|Số TT|Số thứ tự|No"),
+        (ImportField.Remark, "Ghi chú"),
         (
-            Field.Name,
+            ImportField.Name,
             "Tên tổ chức đảng|Tổ chức đảng|Tên TCĐ|Đảng bộ/chi bộ|Đảng bộ, chi bộ|Tên đảng bộ, chi bộ|Tên đơn vị"
         ),
-        (Field.NameEn, "Tên tiếng Anh"),
-        (Field.Code, "Mã tổ chức đảng|Mã TCĐ|Mã đơn vị|Mã chi bộ|Mã"),
+        (ImportField.NameEn, "Tên tiếng Anh"),
+        (ImportField.Code, "Mã tổ chức đảng|Mã TCĐ|Mã đơn vị|Mã chi bộ|Mã"),
         (
-            Field.Parent,
+            ImportField.Parent,
             "Trực thuộc (mã)|Mã cấp trên|Mã tổ chức đảng cấp trên|Trực thuộc|Tổ chức đảng cấp trên|Đảng bộ cấp trên|Cấp trên"
         ),
-        (Field.Type, "Loại hình|Loại tổ chức|Loại hình tổ chức|Loại tổ chức đảng"),
-        (Field.Kind, "Loại hình cơ sở|Khối"),
-        (Field.Area, "Khu vực"),
-        (Field.Flags, "Đặc điểm"),
-        (Field.Founded, "Ngày thành lập|Ngày QĐ thành lập|Ngày quyết định thành lập"),
-        (Field.Members, "Số đảng viên|Tổng số đảng viên|Số lượng đảng viên|Tổng số ĐV|Số ĐV")
+        (ImportField.Type, "Loại hình|Loại tổ chức|Loại hình tổ chức|Loại tổ chức đảng"),
+        (ImportField.Kind, "Loại hình cơ sở|Khối"),
+        (ImportField.Area, "Khu vực"),
+        (ImportField.Flags, "Đặc điểm"),
+        (ImportField.Founded, "Ngày thành lập|Ngày QĐ thành lập|Ngày quyết định thành lập"),
+        (ImportField.Members, "Số đảng viên|Tổng số đảng viên|Số lượng đảng viên|Tổng số ĐV|Số ĐV")
     );
 
     /// <summary>Returns the field that a title means and the rank of the match. 0 is the best match.</summary>
-    public static (Field Field, int Rank) Match(string title, ListKind kind)
+    public static (ImportField Field, int Rank) Match(string title, ListKind kind)
     {
         var table = kind == ListKind.Members ? OfMembers : OfOrganisations;
         if (
@@ -171,7 +171,7 @@ internal static class ColumnTitles
         )
             table.TryGetValue(CellText.Key(title[..bracket]), out found);
         // without diacritics "Năm" would match "Nam"
-        return found.Field == Field.Male && title.EndsWith("năm", StringComparison.OrdinalIgnoreCase) ? default : found;
+        return found.Field == ImportField.Male && title.EndsWith("năm", StringComparison.OrdinalIgnoreCase) ? default : found;
     }
 
     /// <summary>The other usual titles of a column in any table. They are keys of <see cref="KeyOf"/>.</summary>
@@ -179,12 +179,12 @@ internal static class ColumnTitles
     {
         var key = KeyOf(label);
         var ofMembers = Alternatives(OfMembers, InAnyTable);
-        var ofOrganisations = Alternatives(OfOrganisations, [Field.Name, Field.Code]);
+        var ofOrganisations = Alternatives(OfOrganisations, [ImportField.Name, ImportField.Code]);
         var ofRecords = OfRecords.Where(titles => titles[0] == key).SelectMany(titles => titles);
         return ofMembers.Concat(ofOrganisations).Concat(ofRecords);
 
         // only a field's first titles are sure to mean it: "Đơn vị" may be anything
-        IEnumerable<string> Alternatives(FrozenDictionary<string, (Field Field, int Rank)> table, Field[] fields) =>
+        IEnumerable<string> Alternatives(FrozenDictionary<string, (ImportField Field, int Rank)> table, ImportField[] fields) =>
             table.TryGetValue(CellText.Key(label), out var meant) && meant.Rank <= 1 && fields.Contains(meant.Field)
                 ? table
                     .Where(title => title.Value.Field == meant.Field)
@@ -197,9 +197,9 @@ internal static class ColumnTitles
     public static string KeyOf(string title) =>
         string.Join(' ', CellText.Key(title).Split(' ').Select(word => Abbreviations.GetValueOrDefault(word, word)));
 
-    private static FrozenDictionary<string, (Field, int)> Table(params (Field Field, string Titles)[] fields)
+    private static FrozenDictionary<string, (ImportField, int)> Table(params (ImportField Field, string Titles)[] fields)
     {
-        var table = new Dictionary<string, (Field, int)>();
+        var table = new Dictionary<string, (ImportField, int)>();
         foreach (var (field, titles) in fields)
         foreach (var (rank, title) in titles.Split('|').Index())
             table.TryAdd(CellText.Key(title), (field, rank));

@@ -50,7 +50,7 @@ public static class EncodingQuestion
     {
         foreach (var row in file.Rows(0).Take(Headers.SearchedRows))
         foreach (var (column, title) in Texts(row).Index())
-            if (ColumnTitles.Match(title, kind).Field is Field.Name or Field.FamilyName)
+            if (ColumnTitles.Match(title, kind).Field is ImportField.Name or ImportField.FamilyName)
                 return (row.Number, column);
         return null;
     }

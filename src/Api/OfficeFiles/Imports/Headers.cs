@@ -13,16 +13,16 @@ namespace Procedures.Api.OfficeFiles.Imports;
 public sealed record Header(
     int Row,
     int LastRow,
-    ImmutableSortedDictionary<Field, int> Columns,
+    ImmutableSortedDictionary<ImportField, int> Columns,
     ImmutableDictionary<int, string> Meanings,
     FontEncoding Encoding,
     int Known,
     ImmutableArray<string> Titles
 )
 {
-    public int this[Field field] => Columns.GetValueOrDefault(field, -1);
+    public int this[ImportField field] => Columns.GetValueOrDefault(field, -1);
 
-    public bool HasName => this[Field.Name] >= 0 || this[Field.FamilyName] >= 0 && this[Field.GivenName] >= 0;
+    public bool HasName => this[ImportField.Name] >= 0 || this[ImportField.FamilyName] >= 0 && this[ImportField.GivenName] >= 0;
 }
 
 internal static class Headers
@@ -85,7 +85,7 @@ internal static class Headers
             var proposed = ColumnMeanings.Propose(title, kind);
             var answer = answers.GetValueOrDefault(column.Id);
             var isAnswered = answer is not null && ColumnMeanings.ChoicesFor(kind).Any(choice => choice.Id == answer);
-            var isRemark = ColumnTitles.Match(title, kind).Field == Field.Remark;
+            var isRemark = ColumnTitles.Match(title, kind).Field == ImportField.Remark;
             if (proposed is not null || isRemark || isAnswered && title.Length > 0)
                 known++;
             if (isAnswered)
@@ -103,7 +103,7 @@ internal static class Headers
         var fields =
             from column in meanings
             let field = ColumnMeanings.FieldOf(column.Value, kind)
-            where field != Field.Unknown
+            where field != ImportField.Unknown
             select KeyValuePair.Create(field, column.Key);
         return new(
             rows[first].Number,

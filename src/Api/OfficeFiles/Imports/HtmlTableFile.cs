@@ -21,7 +21,7 @@ internal sealed class HtmlTableFile : TableFile
     private readonly string path;
     private readonly TextReading reading;
     private readonly int largest;
-    private List<Merge> merges = [];
+    private List<MergedRange> merges = [];
 
     public HtmlTableFile(string path, string fileName, TextReading reading)
     {
@@ -36,7 +36,7 @@ internal sealed class HtmlTableFile : TableFile
 
     public override IReadOnlyList<SheetName> Sheets { get; }
 
-    public override IReadOnlyList<Merge> Merges(int sheet) => merges;
+    public override IReadOnlyList<MergedRange> Merges(int sheet) => merges;
 
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
@@ -114,11 +114,11 @@ internal sealed class HtmlTableFile : TableFile
     {
         private readonly Dictionary<int, int> occupiedUntilRow = [];
         private int column;
-        private Merge span;
+        private MergedRange span;
 
         public int Number => number;
         public TableFileRow Row { get; } = new();
-        public List<Merge> Merges { get; } = [];
+        public List<MergedRange> Merges { get; } = [];
         public StringBuilder? Cell { get; private set; }
 
         /// <param name="tag">null: the last row has only ended</param>

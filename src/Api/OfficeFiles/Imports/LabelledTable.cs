@@ -45,7 +45,7 @@ public sealed class LabelledTable
         if (
             name >= 0
             && columns[name] is []
-            && (Find(Field.FamilyName), Find(Field.GivenName)) is ([var family], [var given])
+            && (Find(ImportField.FamilyName), Find(ImportField.GivenName)) is ([var family], [var given])
         )
         {
             columns[name] = [family];
@@ -56,7 +56,7 @@ public sealed class LabelledTable
         int[] ColumnsOf(string[] ofLabel) =>
             [.. titled[ofLabel.Skip(1).Except(own).Prepend(ofLabel[0]).FirstOrDefault(titled.Contains, ofLabel[0])]];
 
-        int[] Find(Field field) =>
+        int[] Find(ImportField field) =>
             [
                 .. titled
                     .Where(title =>
@@ -71,7 +71,7 @@ public sealed class LabelledTable
         from column in Enumerable.Range(0, rows.Max(row => row.Width)).Except(FoundColumns)
         where column != givenName?.Column && rows.Any(row => row[column].Text.Length > 0)
         let title = TextOf(header[column])
-        where ColumnTitles.Match(title, ListKind.Members).Field != Field.Order
+        where ColumnTitles.Match(title, ListKind.Members).Field != ImportField.Order
         select title is "" ? XlsxFile.ColumnLetters(column) : string.Concat(title.Take(MaxTitleLength));
 
     /// <summary>The numbers that the rows have in the file.</summary>
@@ -233,7 +233,7 @@ public sealed class LabelledTable
     private bool IsHeader(TableFileRow row) => FoundColumns.All(column => row[column].Text == header[column].Text);
 
     /// <summary>Copies the value of a cell that spans several rows to each of them.</summary>
-    private void FillMerged(IReadOnlyList<Merge> merges)
+    private void FillMerged(IReadOnlyList<MergedRange> merges)
     {
         var starts = merges.ToLookup(merge => (merge.Row, merge.Column), merge => merge.LastRow);
         foreach (var column in FoundColumns)

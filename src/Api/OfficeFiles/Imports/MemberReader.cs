@@ -87,7 +87,7 @@ internal sealed class MemberReader(
 }
 
 /// <summary>Gives the value of a merged cell to all its rows.</summary>
-internal sealed class MergedCells(ILookup<int, Merge> merges)
+internal sealed class MergedCells(ILookup<int, MergedRange> merges)
 {
     private readonly Dictionary<int, (int LastRow, Cell Cell)> open = [];
 

@@ -88,7 +88,7 @@ internal sealed class OrganisationReader(
         {
             if (row.Number <= header.LastRow)
                 continue;
-            var name = plan.Text(row[header[Field.Name]]);
+            var name = plan.Text(row[header[ImportField.Name]]);
             if (!IsDataRow(plan, row, name))
             {
                 findings.Skipped++;
@@ -101,8 +101,8 @@ internal sealed class OrganisationReader(
             rows.Add(
                 (
                     row.Copy(),
-                    header[Field.Order] >= 0 ? LevelOf(plan.Text(row[header[Field.Order]])) : null,
-                    Indent(row[header[Field.Name]])
+                    header[ImportField.Order] >= 0 ? LevelOf(plan.Text(row[header[ImportField.Order]])) : null,
+                    Indent(row[header[ImportField.Name]])
                 )
             );
         }
@@ -131,7 +131,7 @@ internal sealed class OrganisationReader(
     {
         if (RowWords.IsNumbering(row) || RowWords.IsSum(name))
             return false;
-        var code = plan.Header[Field.Code];
+        var code = plan.Header[ImportField.Code];
         return (code >= 0 && !row[code].IsEmpty)
             || OrganisationNames.IsName(name)
             || (name.Length > 0 && CountFilled(row) > 1);

@@ -11,14 +11,14 @@ internal static class OrganisationRowReader
         var faults = ImmutableArray.CreateBuilder<LineFault>();
         var fonts = RowFont.Find(row, plan);
         var font = fonts is [var only] ? only : plan.Encoding;
-        Cell CellOf(Field field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
-        string? Text(Field field) =>
+        Cell CellOf(ImportField field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
+        string? Text(ImportField field) =>
             CellOf(field).Kind is CellKind.Empty or CellKind.Error ? null
             : plan.Text(CellOf(field), font) is { Length: > 0 } text ? text
             : null;
         void AddFault(string code, string field, string vi, string en) =>
             faults.Add(new LineFault(code, field, new Text(vi, en)));
-        T? Parse<T>(Field field, string id, Func<string, T?> read)
+        T? Parse<T>(ImportField field, string id, Func<string, T?> read)
             where T : class
         {
             if (Text(field) is not { } text)
@@ -29,7 +29,7 @@ internal static class OrganisationRowReader
             return value;
         }
 
-        var written = Text(Field.Name) ?? "";
+        var written = Text(ImportField.Name) ?? "";
         var name = OrganisationWords.FromCapitals(written, font);
         if (font != FontEncoding.Unicode)
             findings.AddOldFont(font, name);
@@ -42,10 +42,10 @@ internal static class OrganisationRowReader
             );
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
-        var code = Text(Field.Code) is { } typedCode
-            ? OrganisationNames.Code(typedCode, CellOf(Field.Code).Kind == CellKind.Number)
+        var code = Text(ImportField.Code) is { } typedCode
+            ? OrganisationNames.Code(typedCode, CellOf(ImportField.Code).Kind == CellKind.Number)
             : null;
-        if (code is null && Text(Field.Code) is { } invalidCode)
+        if (code is null && Text(ImportField.Code) is { } invalidCode)
             AddFault(
                 "no-such-code",
                 "code",
@@ -53,28 +53,28 @@ internal static class OrganisationRowReader
                 $"“{invalidCode}” is not a valid organisation code."
             );
         DateOnly? founded = null;
-        if (Text(Field.Founded) is { } day)
+        if (Text(ImportField.Founded) is { } day)
         {
             founded = (
-                CellOf(Field.Founded).Kind == CellKind.Day ? DateParser.ParseNumber(CellOf(Field.Founded).Number)
+                CellOf(ImportField.Founded).Kind == CellKind.Day ? DateParser.ParseNumber(CellOf(ImportField.Founded).Number)
                 : DateParser.Parse(day, today) is [var parsed] ? parsed
                 : null
             )?.First;
             if (founded is null)
                 AddFault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is not a valid date.");
         }
-        var flags = Parse(Field.Flags, "flags", OrganisationWords.Flags);
-        return new OrganisationLine(new LinePlace(plan.Name, row.Number), code ?? "", false, name, Text(Field.Parent))
+        var flags = Parse(ImportField.Flags, "flags", OrganisationWords.Flags);
+        return new OrganisationLine(new LinePlace(plan.Name, row.Number), code ?? "", false, name, Text(ImportField.Parent))
         {
-            NameEn = Text(Field.NameEn),
-            Type = Parse(Field.Type, "type", OrganisationWords.Type),
-            Kind = Text(Field.Kind),
-            Area = Parse(Field.Area, "area", OrganisationWords.Area),
+            NameEn = Text(ImportField.NameEn),
+            Type = Parse(ImportField.Type, "type", OrganisationWords.Type),
+            Kind = Text(ImportField.Kind),
+            Area = Parse(ImportField.Area, "area", OrganisationWords.Area),
             Flags = flags is null ? null : [.. flags],
             Founded = founded,
             Faults = faults.ToImmutable(),
             Skipped = Examples.IsOrganisation(name) ? "example" : null,
-            Members = TypedNumber.ReadCount(Text(Field.Members)),
+            Members = TypedNumber.ReadCount(Text(ImportField.Members)),
         };
     }
 }

@@ -50,9 +50,9 @@ internal sealed class PersonRowReader(
             );
         var (birth, sex) = ReadBirth();
         var (cells, words) = FindCells();
-        var joined = DatesOf(Field.JoinDate, "joinDate");
+        var joined = DatesOf(ImportField.JoinDate, "joinDate");
         var official =
-            DatesOf(Field.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
+            DatesOf(ImportField.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
             : joined.Length > 1 ? joined[^1]
             : (KnownDay?)null;
         KnownDay? join = joined.Length > 0 ? joined[0] : null;
@@ -69,25 +69,25 @@ internal sealed class PersonRowReader(
             OfficialDate = official,
             State = state,
             Marks = marks,
-            DecisionDate = DatesOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
+            DecisionDate = DatesOf(ImportField.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
                 ? decided.First
                 : null,
-            Ethnicity = Text(Field.Ethnicity) is { } ethnicity ? MemberWords.Ethnicity(ethnicity) : null,
+            Ethnicity = Text(ImportField.Ethnicity) is { } ethnicity ? MemberWords.Ethnicity(ethnicity) : null,
             PersonalId = Number(
-                Field.PersonalId,
+                ImportField.PersonalId,
                 "personalId",
                 MemberNumbers.Personal,
                 findings.PersonalZeros,
                 birth,
                 sex
             ),
-            CardNumber = Number(Field.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
-            MemberNumber = Text(Field.MemberNumber),
+            CardNumber = Number(ImportField.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
+            MemberNumber = Text(ImportField.MemberNumber),
             Email = ReadEmail(),
             Details = details,
             Post = post?.Role,
             PostAt = post?.At,
-            PostWords = Text(Field.Post),
+            PostWords = Text(ImportField.Post),
             Skipped =
                 Examples.IsPerson(name) ? "example"
                 : gone ? "gone"
@@ -136,7 +136,7 @@ internal sealed class PersonRowReader(
 
     private string ReadName()
     {
-        var name = Text(Field.Name) ?? $"{Text(Field.FamilyName)} {Text(Field.GivenName)}".Trim();
+        var name = Text(ImportField.Name) ?? $"{Text(ImportField.FamilyName)} {Text(ImportField.GivenName)}".Trim();
         if (font != FontEncoding.Unicode && name.Any(letter => letter > '~'))
             findings.AddOldFont(font, CellText.FromCapitals(name, font) ?? name);
         if (CellText.FromCapitals(name, font) is not { } written)
@@ -147,7 +147,7 @@ internal sealed class PersonRowReader(
 
     private string? ReadSex()
     {
-        if (Text(Field.Sex) is not { } text)
+        if (Text(ImportField.Sex) is not { } text)
             return null;
         var sex = MemberWords.Sex(text);
         if (sex is null)
@@ -159,7 +159,7 @@ internal sealed class PersonRowReader(
     {
         var sex = ReadSex();
         var days = ImmutableArray<KnownDay>.Empty;
-        foreach (var (field, impliedSex) in ((Field, string)[])[(Field.Female, "female"), (Field.Male, "male")])
+        foreach (var (field, impliedSex) in ((ImportField, string)[])[(ImportField.Female, "female"), (ImportField.Male, "male")])
         {
             if (Text(field) is not { } text)
                 continue;
@@ -170,7 +170,7 @@ internal sealed class PersonRowReader(
         if (sex is null && plan.MarksWomen)
             sex = "male";
         if (days.IsEmpty)
-            days = DatesOf(Field.BirthDate, "birthDate");
+            days = DatesOf(ImportField.BirthDate, "birthDate");
         if (days.IsEmpty)
         {
             if (!faults.Any(fault => fault.Field == "birthDate"))
@@ -194,11 +194,11 @@ internal sealed class PersonRowReader(
 
     private (ImmutableArray<OrganisationId>, string? Words) FindCells()
     {
-        var code = Text(Field.CellCode);
-        var cellName = Text(Field.Cell);
+        var code = Text(ImportField.CellCode);
+        var cellName = Text(ImportField.Cell);
         if (
             code is not null
-            && names.ByCode(code, Cell(Field.CellCode).Kind == CellKind.Number) is { } known
+            && names.ByCode(code, Cell(ImportField.CellCode).Kind == CellKind.Number) is { } known
             && names.IsCell(known)
         )
             return ([known], cellName ?? code);
@@ -246,7 +246,7 @@ internal sealed class PersonRowReader(
         ImmutableDictionary<string, string> details
     )
     {
-        var ((state, marks, gone), unclear) = statuses.Read(Text(Field.State), details);
+        var ((state, marks, gone), unclear) = statuses.Read(Text(ImportField.State), details);
         if (unclear is not null)
             AddFault(
                 "unclear-status",
@@ -284,7 +284,7 @@ internal sealed class PersonRowReader(
 
     private (string Role, OrganisationId At)? ReadPost(ImmutableArray<OrganisationId> cells)
     {
-        if (Text(Field.Post) is not { } text || cells.IsEmpty)
+        if (Text(ImportField.Post) is not { } text || cells.IsEmpty)
             return null;
         var meanings = titles.Read(text, cells[0]);
         foreach (var question in meanings.Select(meaning => meaning.Question).OfType<ReadQuestion>())
@@ -304,7 +304,7 @@ internal sealed class PersonRowReader(
     private delegate (string? Value, NumberState State) ReadNumber(in Cell cell, string text);
 
     private string? Number(
-        Field field,
+        ImportField field,
         string id,
         ReadNumber read,
         Occurrences zeros,
@@ -323,7 +323,7 @@ internal sealed class PersonRowReader(
             findings.OldCards.Add(text);
         else if (state == NumberState.Wrong)
             AddFault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has the wrong number of digits.");
-        if (field == Field.PersonalId && value is not null && birth is { } born)
+        if (field == ImportField.PersonalId && value is not null && birth is { } born)
         {
             findings.NumberChecked++;
             if (!MemberNumbers.Fits(value, born, sex))
@@ -339,7 +339,7 @@ internal sealed class PersonRowReader(
     private string? ReadEmail()
     {
         if (
-            Text(Field.Email) is not { } text
+            Text(ImportField.Email) is not { } text
             || (
                 text.IndexOf('@', StringComparison.Ordinal) is > 0 and var at
                 && at == text.LastIndexOf('@')
@@ -347,7 +347,7 @@ internal sealed class PersonRowReader(
                 && !text.Contains(' ', StringComparison.Ordinal)
             )
         )
-            return Text(Field.Email);
+            return Text(ImportField.Email);
         AddFault(
             "wrong-address",
             "email",
@@ -358,7 +358,7 @@ internal sealed class PersonRowReader(
     }
 
     /// <summary>Returns the dates in a cell, the earliest first. Records a fault if the cell contains something else.</summary>
-    private ImmutableArray<KnownDay> DatesOf(Field field, string id)
+    private ImmutableArray<KnownDay> DatesOf(ImportField field, string id)
     {
         if (Text(field) is not { } text)
             return [];
@@ -393,10 +393,10 @@ internal sealed class PersonRowReader(
         return [];
     }
 
-    private Cell Cell(Field field) => header[field] is >= 0 and var column ? row[column] : default;
+    private Cell Cell(ImportField field) => header[field] is >= 0 and var column ? row[column] : default;
 
     /// <summary>Null: the cell is empty, or a formula found nothing.</summary>
-    private string? Text(Field field)
+    private string? Text(ImportField field)
     {
         var cell = Cell(field);
         return cell.Kind is CellKind.Empty or CellKind.Error ? null

@@ -33,7 +33,7 @@ public static class Questions
         if (
             surveys
                 .Where(survey => survey.Example is not null)
-                .OrderByDescending(survey => survey.Example!.Value.Field <= Field.Female)
+                .OrderByDescending(survey => survey.Example!.Value.Field <= ImportField.Female)
                 .FirstOrDefault()
                 ?.Example
             is var (name, day, field)
@@ -42,9 +42,9 @@ public static class Questions
             var cells = surveys.Sum(survey => survey.ExchangedCells);
             var swapped = DateParser.SwapDayAndMonth(day)!;
             var (vi, en) =
-                field <= Field.Female ? ("sinh", "born on")
-                : field == Field.JoinDate ? ("vào Đảng", "admitted on")
-                : field == Field.OfficialDate ? ("chính thức", "made a full member on")
+                field <= ImportField.Female ? ("sinh", "born on")
+                : field == ImportField.JoinDate ? ("vào Đảng", "admitted on")
+                : field == ImportField.OfficialDate ? ("chính thức", "made a full member on")
                 : ("có quyết định kết nạp", "approved for admission on");
             Ask(
                 DayMonth,

@@ -76,7 +76,7 @@ internal sealed class SheetScan
                 encoding = OldFonts.Detect([
                     .. below
                         .Select(row =>
-                            row[header[Field.Name] >= 0 ? header[Field.Name] : header[Field.FamilyName]].Text
+                            row[header[ImportField.Name] >= 0 ? header[ImportField.Name] : header[ImportField.FamilyName]].Text
                         )
                         .Where(text => text.Length > 0),
                 ]);

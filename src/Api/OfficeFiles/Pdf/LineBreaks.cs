@@ -12,14 +12,14 @@ internal sealed record Piece(string Text, XFont Font, double Width, bool IsUnder
 }
 
 /// <param name="IsFull">the line ends because the next word has no room</param>
-internal sealed record TextLine(List<Piece> Pieces, bool IsFull);
+internal sealed record TypesetLine(List<Piece> Pieces, bool IsFull);
 
 /// <summary>Breaks the words of a paragraph into lines.</summary>
 internal static class LineBreaks
 {
     /// <param name="indent">of the first line</param>
     /// <returns>at least one line</returns>
-    public static IEnumerable<TextLine> Break(IEnumerable<Piece> pieces, double width, double indent, Typeface typeface)
+    public static IEnumerable<TypesetLine> Break(IEnumerable<Piece> pieces, double width, double indent, Typeface typeface)
     {
         var line = new List<Piece>();
         var used = indent;

@@ -16,7 +16,7 @@ internal static partial class PdfWords
     private const double WidestGap = 0.2;
 
     /// <summary>Leaves out page numbers.</summary>
-    public static PaperWords Read(byte[] file)
+    public static ExtractedWords Read(byte[] file)
     {
         try
         {

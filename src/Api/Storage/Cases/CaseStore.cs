@@ -164,7 +164,7 @@ public sealed class CaseStore(
 
     /// <summary>A question and its answer exist only for the asker and the colleague.</summary>
     private static bool IsQuestionOfOthers(CaseEntry entry, PersonId reader) =>
-        entry.Events is [TalkEvent talk] && !talk.Question.IsReadBy(reader);
+        entry.Events is [ColleagueEvent talk] && !talk.Question.IsReadBy(reader);
 
     /// <summary>Returns a case without its restricted steps and its questions. Null if the whole case is restricted.</summary>
     public FoundCase? ForOutsiders(FoundCase whole) =>
@@ -252,7 +252,7 @@ public sealed class CaseStore(
             (
                 scope.IsSystem
                     ? visible
-                    : await Gate.CasesWithRestrictedAccess(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
+                    : await AccessFilter.CasesWithRestrictedAccess(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
             ).ToHashSet()
         );
     }
@@ -349,7 +349,7 @@ public sealed class CaseStore(
         {
             if (PathOf(organisation) is not { } path)
                 return new([], null);
-            rows = rows.Where(Gate.Within<CaseRow>(path, row => row.UnitPath));
+            rows = rows.Where(AccessFilter.Within<CaseRow>(path, row => row.UnitPath));
         }
         rows =
             isOfWholeProvince && await IndexedAsync(filter) is { } indexed

@@ -63,12 +63,12 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             var directory = referenceData.Current.Directory;
             if (directory.Find(organisation) is null)
                 return new([], null);
-            var within = Gate.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath);
+            var within = AccessFilter.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath);
             cases = filter.Itself
                 ? cases.Where(row => row.Organisation == organisation).Where(within)
                 : cases.Where(within);
         }
-        var secretCases = Gate.CasesWithRestrictedAccess(db, scope);
+        var secretCases = AccessFilter.CasesWithRestrictedAccess(db, scope);
         var rows = db
             .Deadlines.Where(row =>
                 !row.IsWait

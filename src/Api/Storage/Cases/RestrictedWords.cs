@@ -81,7 +81,7 @@ internal static class RestrictedWords
         var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
         if (scope.IsSystem)
             return restricted;
-        var circle = Gate.CasesWithAccess(db, scope);
+        var circle = AccessFilter.CasesWithAccess(db, scope);
         return restricted.Where(row => circle.Contains(row.Id));
     }
 

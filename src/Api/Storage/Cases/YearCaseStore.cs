@@ -122,7 +122,7 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
         await using var db = database.Open();
         // the unit is wide, so the database must begin with the open cases of the procedures, and not with the path
         return await Unrestricted(db, scope)
-            .Where(Gate.Within<CaseRow>(path, row => row.UnitPath + ""))
+            .Where(AccessFilter.Within<CaseRow>(path, row => row.UnitPath + ""))
             .Where(row => procedures.Contains(row.Procedure) && row.UnitPath != path)
             .Where(row => row.Status == CaseStatus.Running || row.Status == CaseStatus.Suspended)
             .Select(row => new YearCase(row.Procedure, row.Organisation, row.Period, row.Outcome)
@@ -135,7 +135,7 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
     }
 
     private static IQueryable<CaseRow> Within(ProceduresDb db, ReadScope scope, string path) =>
-        Unrestricted(db, scope).Where(Gate.Within<CaseRow>(path, row => row.UnitPath));
+        Unrestricted(db, scope).Where(AccessFilter.Within<CaseRow>(path, row => row.UnitPath));
 
     private static IQueryable<CaseRow> Unrestricted(ProceduresDb db, ReadScope scope) =>
         db.CasesVisibleTo(scope with { HidesRestricted = true }).NotMistaken();

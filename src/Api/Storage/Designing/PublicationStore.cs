@@ -169,7 +169,7 @@ public sealed class PublicationStore(IDatabase database)
         if (!rows.Any(row => row.Class.IsNeedToKnow()))
             return [.. rows.Select(row => new OpenCaseRow(row.Id, row.Version, true))];
         await using var db = database.Open();
-        var circle = (await Gate.CasesWithAccess(db, scope).Distinct().ToListAsync(cancel)).ToHashSet();
+        var circle = (await AccessFilter.CasesWithAccess(db, scope).Distinct().ToListAsync(cancel)).ToHashSet();
         return
         [
             .. rows.Select(row => new OpenCaseRow(

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Publishing;
 
 namespace Procedures.Api.Storage.Designing;
@@ -104,10 +104,10 @@ public sealed class UpgradeForecasts(
 
     private async Task<string[]> OverridesAsync(DateOnly today, CancellationToken cancel)
     {
-        var entries = new List<OwnEntry>();
+        var entries = new List<OverrideEntry>();
         await database.ReadAsync(cancel, OverrideStore.After(0, entries.Add));
-        var overrides = OwnLayer.Empty.With(entries);
-        var items = OwnKinds.All.SelectMany(kind => OwnThing.All(kind, files.Shipped, overrides));
+        var overrides = OverrideSet.Empty.With(entries);
+        var items = OverrideKinds.All.SelectMany(kind => OverridableItem.All(kind, files.Shipped, overrides));
         return [.. items.Where(item => item.ChangedByBoth(today)).Select(item => $"{item.Kind.Id}/{item.Key}")];
     }
 }

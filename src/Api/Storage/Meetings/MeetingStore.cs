@@ -26,7 +26,7 @@ public sealed class MeetingStore(IDatabase database)
     {
         await using var db = database.Open();
         var rows = await db.CasesVisibleTo(scope)
-            .Where(Gate.Within<CaseRow>(path, row => row.UnitPath))
+            .Where(AccessFilter.Within<CaseRow>(path, row => row.UnitPath))
             .Where(row =>
                 procedures.Contains(row.Procedure)
                 && row.Period != null

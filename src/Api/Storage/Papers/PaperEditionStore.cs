@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Database.Cryptography;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Papers;

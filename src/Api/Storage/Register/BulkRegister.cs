@@ -177,7 +177,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                         {
                             member.Id,
                             member.Name,
-                            Folded.Fold(member.Name),
+                            TextFolding.Fold(member.Name),
                             NameOrder.GetKey(member.Name),
                             member.BirthDate,
                             emails.GetValueOrDefault(member.Id),

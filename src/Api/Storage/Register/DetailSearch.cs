@@ -9,7 +9,7 @@ public sealed record DetailSearch(string Detail, string Words)
     /// <summary>Searches all of the office's own columns. The words may begin with a column's title.</summary>
     public const string AnyOwn = "own";
 
-    private readonly string folded = Folded.Fold(Words);
+    private readonly string folded = TextFolding.Fold(Words);
 
     public static IEnumerable<string> Choices => [.. MemberDetails.KnownIds, AnyOwn];
 
@@ -21,5 +21,5 @@ public sealed record DetailSearch(string Detail, string Words)
             ? details.OwnIds.Any(id => HasWords($"{MemberDetails.LabelOf(id).Vi} {details[id]}"))
             : HasWords(details[Detail]);
 
-    private bool HasWords(string? text) => Folded.Fold(text).Contains(folded, StringComparison.Ordinal);
+    private bool HasWords(string? text) => TextFolding.Fold(text).Contains(folded, StringComparison.Ordinal);
 }

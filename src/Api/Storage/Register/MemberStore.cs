@@ -299,13 +299,13 @@ public sealed class MemberStore(
 
     private IQueryable<PersonRow> Within(ProceduresDb db, ReadScope scope, MemberFilter filter)
     {
-        var rows = db.Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath));
+        var rows = db.Persons.Where(AccessFilter.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath));
         if (filter.Organisation is { } organisation)
         {
             var directory = referenceData.Current.Directory;
             rows = directory.Find(organisation) is null
                 ? rows.Where(_ => false)
-                : rows.Where(Gate.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath));
+                : rows.Where(AccessFilter.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath));
         }
         if (filter.Cells?.ToArray() is { } cells)
             rows = rows.Where(row => cells.Contains(row.Cell));
@@ -363,7 +363,7 @@ public sealed class MemberStore(
         [
             .. directory
                 .All.Select(organisation => organisation.Id)
-                .Where(id => scope.SanctionsAt(id, directory, today) != SanctionsTold.Nothing),
+                .Where(id => scope.SanctionsAt(id, directory, today) != SanctionVisibility.Nothing),
         ];
     }
 
@@ -392,7 +392,7 @@ public sealed class MemberStore(
             return [];
         CaseId[] ids = [.. causes.Select(ofCase => ofCase.Key)];
         await using var db = database.Open();
-        var accessible = Gate.CasesWithAccess(db, scope);
+        var accessible = AccessFilter.CasesWithAccess(db, scope);
         return
         [
             .. (

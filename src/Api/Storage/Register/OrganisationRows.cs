@@ -67,7 +67,7 @@ internal static class OrganisationRows
             organisation.Code,
             organisation.Name,
             organisation.NameEn,
-            Folded.Fold($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
+            TextFolding.Fold($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
             organisation.Area,
             organisation.Founded,
             organisation.Dissolved,

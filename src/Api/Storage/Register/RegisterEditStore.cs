@@ -35,7 +35,7 @@ public static class RegisterEditStore
     )
     {
         var same = new List<(PersonId, string)>();
-        await transaction.ReadAsync(new Query(SameName.With(Folded.Fold(name)), row =>
+        await transaction.ReadAsync(new Query(SameName.With(TextFolding.Fold(name)), row =>
             {
                 if (
                     row.DayOrNull(2) is { } first

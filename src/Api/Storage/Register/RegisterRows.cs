@@ -182,7 +182,7 @@ public static class RegisterRows
         StepStatements.PutPerson.With(
             record.Id,
             record.Name,
-            Folded.Fold(record.Name),
+            TextFolding.Fold(record.Name),
             NameOrder.GetKey(record.Name),
             record.BirthDate,
             Concealed.State(record.State),

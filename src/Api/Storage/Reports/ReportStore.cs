@@ -60,7 +60,7 @@ public sealed class ReportStore(
         if (scope.SeesEverywhere)
             return [];
         await using var db = database.Open();
-        var withTask = Gate.CasesWithAccess(db, scope with { HidesRestricted = true });
+        var withTask = AccessFilter.CasesWithAccess(db, scope with { HidesRestricted = true });
         // the procedure is not compared in SQL, or the database might begin with all its cases
         var found = await withTask
             .Join(db.CasesVisibleTo(ReadScope.ForSystem), id => id, row => row.Id, (_, row) => row)

@@ -42,7 +42,7 @@ internal sealed class StepTimes
     private void Follow(CaseEntry entry)
     {
         // a question or a remark, such as the answer to a follow-up, does not count as work on the step
-        if (entry.Events is not [CommentAdded or TalkEvent])
+        if (entry.Events is not [CommentAdded or ColleagueEvent])
             foreach (var item in open.Values)
                 if (item.Assignees.Any(assignee => assignee.Person == entry.Person))
                     takenOn.TryAdd(item.Step, entry.On);

@@ -60,7 +60,7 @@ public sealed record DeadlineMove(
 }
 
 /// <summary>A change of a calendar, and how many of its cases are recounted.</summary>
-public sealed record CalendarChange(
+public sealed record StoredCalendarChange(
     string Id,
     OrganisationId? Organisation,
     DateOnly Day,
@@ -79,7 +79,7 @@ public sealed record CalendarChange(
 
 /// <summary>Enters a day, takes an entry back, or cancels a day that is inherited from above.</summary>
 /// <param name="Entry">null: the day is removed</param>
-public sealed record DayChange(CalendarChange Change, CalendarEntry? Entry, bool RemovesInherited);
+public sealed record DayChange(StoredCalendarChange Change, CalendarEntry? Entry, bool RemovesInherited);
 
 /// <summary>Stores the days that override the calendar files, and finds the deadlines that they move.</summary>
 public sealed class CalendarStore(IDatabase database)
@@ -249,7 +249,7 @@ public sealed class CalendarStore(IDatabase database)
     /// <summary>Replaces the province's entries of a year with those of its notice.</summary>
     /// <param name="cancelled">days of the calendar files that do not apply</param>
     public Task ConfirmYearAsync(
-        CalendarChange change,
+        StoredCalendarChange change,
         PersonId person,
         CalendarNotice notice,
         IEnumerable<CalendarEntry> entries,
@@ -288,7 +288,7 @@ public sealed class CalendarStore(IDatabase database)
             entry.Reason
         );
 
-    private static Call Cancelling(DateOnly day, CalendarChange change) =>
+    private static Call Cancelling(DateOnly day, StoredCalendarChange change) =>
         PutDay.With(
             change.Organisation?.Value ?? 0,
             day,
@@ -304,7 +304,7 @@ public sealed class CalendarStore(IDatabase database)
             change.Reason
         );
 
-    private static Call Adding(CalendarChange change, PersonId person) =>
+    private static Call Adding(StoredCalendarChange change, PersonId person) =>
         AddChange.With(
             change.Id,
             change.Organisation?.Value ?? 0,
@@ -326,16 +326,16 @@ public sealed class CalendarStore(IDatabase database)
         );
 
     /// <summary>The latest changes.</summary>
-    public Task<ImmutableArray<CalendarChange>> ChangesAsync(CancellationToken cancel = default) =>
+    public Task<ImmutableArray<StoredCalendarChange>> ChangesAsync(CancellationToken cancel = default) =>
         ListAsync(ReadChanges.With(), cancel);
 
-    public Task<ImmutableArray<CalendarChange>> AllChangesAsync(CancellationToken cancel) =>
+    public Task<ImmutableArray<StoredCalendarChange>> AllChangesAsync(CancellationToken cancel) =>
         ListAsync(ReadAllChanges.With(), cancel);
 
-    public Task<ImmutableArray<CalendarChange>> RunningAsync(CancellationToken cancel = default) =>
+    public Task<ImmutableArray<StoredCalendarChange>> RunningAsync(CancellationToken cancel = default) =>
         ListAsync(ReadRunning.With(), cancel);
 
-    public async Task<CalendarChange?> FindAsync(string id, CancellationToken cancel = default) =>
+    public async Task<StoredCalendarChange?> FindAsync(string id, CancellationToken cancel = default) =>
         (await ListAsync(ReadChange.With(id), cancel)).FirstOrDefault();
 
     /// <summary>
@@ -368,11 +368,11 @@ public sealed class CalendarStore(IDatabase database)
         return entry;
     }
 
-    private async Task<ImmutableArray<CalendarChange>> ListAsync(Call call, CancellationToken cancel) =>
+    private async Task<ImmutableArray<StoredCalendarChange>> ListAsync(Call call, CancellationToken cancel) =>
         [
             .. await database.ListAsync(
                 call,
-                row => new CalendarChange(
+                row => new StoredCalendarChange(
                     row.Text(0),
                     row.Int(1) == 0 ? null : row.Organisation(1),
                     row.Day(2),

@@ -15,7 +15,7 @@ public sealed record FirstDay(DateOnly Day)
     /// <summary>Only these organisations and those below them take part. Empty: the whole province does.</summary>
     public IReadOnlyList<OrganisationId> Pilots { get; init; } = [];
 
-    /// <summary>These units of the <see cref="Switchboard"/> do not take part.</summary>
+    /// <summary>These units of the <see cref="RolloutSwitches"/> do not take part.</summary>
     public IReadOnlyList<OrganisationId> Except { get; init; } = [];
 
     /// <summary>The pilots that had already begun when this date was set. They keep their start dates.</summary>
@@ -35,7 +35,7 @@ public sealed record FirstDay(DateOnly Day)
     /// <summary>Returns this first day together with another one, which goes on unchanged.</summary>
     public FirstDay Beside(FirstDay? other) => this with { Earlier = [.. other?.Waves() ?? []] };
 
-    /// <summary>Takes units of the <see cref="Switchboard"/> out. Returns null if no unit is left.</summary>
+    /// <summary>Takes units of the <see cref="RolloutSwitches"/> out. Returns null if no unit is left.</summary>
     public FirstDay? Without(OrganisationId[] units, OrganisationDirectory directory, DateOnly today)
     {
         FirstDay[] waves = [.. Waves().Select(wave => wave.WaveWithout(units, directory, today)).OfType<FirstDay>()];
@@ -49,11 +49,11 @@ public sealed record FirstDay(DateOnly Day)
         if (Pilots.Count == 0 || Pilots.Contains(directory.Root))
         {
             OrganisationId[] except = [.. Except.Union(units)];
-            return Switchboard.UnitsOn(today, directory).All(except.Contains) ? null : this with { Except = except };
+            return RolloutSwitches.UnitsOn(today, directory).All(except.Contains) ? null : this with { Except = except };
         }
         OrganisationId[] staying =
         [
-            .. Pilots.Where(pilot => !units.Contains(Switchboard.UnitOf(pilot, directory, today))),
+            .. Pilots.Where(pilot => !units.Contains(RolloutSwitches.UnitOf(pilot, directory, today))),
         ];
         return staying.Length == 0 ? null : this with { Pilots = staying };
     }
@@ -62,7 +62,7 @@ public sealed record FirstDay(DateOnly Day)
 
     private bool Includes(OrganisationId organisation, OrganisationDirectory directory, DateOnly today)
     {
-        if (Except.Count > 0 && Except.Contains(Switchboard.UnitOf(organisation, directory, today)))
+        if (Except.Count > 0 && Except.Contains(RolloutSwitches.UnitOf(organisation, directory, today)))
             return false;
         return Pilots.Count == 0 || Pilots.Any(pilot => directory.IsWithin(organisation, pilot, today));
     }

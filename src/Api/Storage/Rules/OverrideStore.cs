@@ -1,5 +1,5 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
@@ -21,7 +21,7 @@ public static class OverrideStore
     );
 
     /// <summary>Reads the entries after a given number.</summary>
-    public static Query After(int last, Action<OwnEntry> onEntry) => new(Read.With(last), row => onEntry(
+    public static Query After(int last, Action<OverrideEntry> onEntry) => new(Read.With(last), row => onEntry(
                 new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), Json(row.TextOrNull(5)))
                 {
                     Basis = row.TextOrNull(6) is { } basis
@@ -37,7 +37,7 @@ public static class OverrideStore
 
     internal static Query ReadingLast(Action<int> found) => new(ReadLast.With(), row => found(row.Int(0)));
 
-    public static Call Adding(OwnEntry entry, PersonId by) =>
+    public static Call Adding(OverrideEntry entry, PersonId by) =>
         Add.With(
             entry.Number,
             entry.Kind,

@@ -9,13 +9,13 @@ namespace Procedures.Api.Storage.Rules;
 /// the menu, the figures and the leaders' pages all ask here.
 /// </summary>
 public sealed class ProcedureUse(
-    Switchboard board,
+    RolloutSwitches board,
     ImmutableDictionary<string, FirstDay> firstDays,
     DefinitionCatalogue definitions,
     OrganisationDirectory directory
 )
 {
-    public Switchboard Board => board;
+    public RolloutSwitches Board => board;
 
     /// <summary>Whether the switchboard is unchanged, and no procedure that opens cases automatically has a first day yet.</summary>
     public bool IsNewInstallation =>
@@ -35,7 +35,7 @@ public sealed class ProcedureUse(
         // The province must be able to launch a campaign for the units that use its group.
         if (definition.Start.For is [OrganisationTypes.Province] || definition.AdoptsCases)
             return Within(definition.Topic, organisation, day);
-        return board.Get(definition.Topic).Get(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
+        return board.Get(definition.Topic).Get(RolloutSwitches.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 
     /// <summary>Whether a group is in use at the organisation, or anywhere below it.</summary>
@@ -44,7 +44,7 @@ public sealed class ProcedureUse(
         var switches = board.Get(group);
         return organisation == directory.Root
             ? directory.ChildrenAt(organisation, day).Prepend(organisation).Any(unit => switches.Get(unit).IsOnAt(day))
-            : switches.Get(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
+            : switches.Get(RolloutSwitches.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 
     /// <summary>Whether one of the chosen procedures is in use at the organisation, or anywhere below it.</summary>
@@ -67,7 +67,7 @@ public sealed class ProcedureUse(
     }
 
     public OrganisationId[] UnitsWithout(string procedure, DateOnly day) =>
-        [.. Switchboard.UnitsOn(day, directory).Where(unit => !IsInUse(procedure, unit, day))];
+        [.. RolloutSwitches.UnitsOn(day, directory).Where(unit => !IsInUse(procedure, unit, day))];
 
     /// <summary>Returns the procedure's first day, limited to the units that use it. Null: it opens cases nowhere.</summary>
     public FirstDay? FirstDayOf(string procedure, DateOnly day) =>

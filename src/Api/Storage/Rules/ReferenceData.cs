@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Register.People;
 using Procedures.Deadlines;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 using Procedures.Rules;
 
@@ -28,13 +28,13 @@ public sealed record ReferenceData(
     private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> Earlier = [];
 
     /// <summary>The office's overrides of the shipped content. <see cref="Rules"/> and <see cref="Competence"/> combine both.</summary>
-    public OwnLayer Overrides { get; init; } = OwnLayer.Empty;
+    public OverrideSet Overrides { get; init; } = OverrideSet.Empty;
 
     /// <summary>What comes with the program.</summary>
     public Shipped Shipped { get; init; } = Shipped.None;
 
     /// <summary>Which unit uses which group of procedures. To ask about a procedure, use <see cref="InUse"/>.</summary>
-    public Switchboard Switchboard { get; init; } = Switchboard.Untouched;
+    public RolloutSwitches Switchboard { get; init; } = RolloutSwitches.Untouched;
 
     /// <summary>By procedure. To ask where one opens cases, use <see cref="InUse"/>.</summary>
     public ImmutableDictionary<string, FirstDay> FirstDays { get; init; } = [];
@@ -48,7 +48,7 @@ public sealed record ReferenceData(
     public ProcedureUse InUse => new(Switchboard, FirstDays, Definitions, Directory);
 
     /// <summary>This data as it would be with more overrides.</summary>
-    public ReferenceData With(params IEnumerable<OwnEntry> entries)
+    public ReferenceData With(params IEnumerable<OverrideEntry> entries)
     {
         var own = Overrides.With(entries);
         return this with
@@ -68,7 +68,7 @@ public sealed record ReferenceData(
             ? this
             : Earlier
                 .GetOrCreateValue(this)
-                .GetOrAdd(known.Length, _ => (this with { Overrides = OwnLayer.Empty }).With(known));
+                .GetOrAdd(known.Length, _ => (this with { Overrides = OverrideSet.Empty }).With(known));
     }
 
     /// <summary>
@@ -77,22 +77,22 @@ public sealed record ReferenceData(
     /// <param name="at">null: before the office changed anything</param>
     public ReferenceData WithoutChangesAfter(Instant? at)
     {
-        var earlier = OwnLayer.Empty.With(Overrides.Entries.Where(entry => entry.At <= at));
+        var earlier = OverrideSet.Empty.With(Overrides.Entries.Where(entry => entry.At <= at));
         var kept = Overrides.Entries.Where(entry => entry.At <= at || IsCreatedLater(entry)).ToArray();
-        return kept.Length == Overrides.Entries.Length ? this : (this with { Overrides = OwnLayer.Empty }).With(kept);
+        return kept.Length == Overrides.Entries.Length ? this : (this with { Overrides = OverrideSet.Empty }).With(kept);
 
-        bool IsCreatedLater(OwnEntry entry) =>
-            OwnKinds.Find(entry.Kind) is { } kind && OwnThing.Find(kind, entry.Key, Shipped, earlier) is null;
+        bool IsCreatedLater(OverrideEntry entry) =>
+            OverrideKinds.Find(entry.Kind) is { } kind && OverridableItem.Find(kind, entry.Key, Shipped, earlier) is null;
     }
 
     /// <summary>Returns the data that the kinds of overrides need, as of a date.</summary>
-    public OwnLook ContextOn(DateOnly today) =>
+    public OverrideContext ContextOn(DateOnly today) =>
         new(Shipped, Overrides, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 
     /// <summary>What a template of papers is called; null: there is none.</summary>
     internal Text? TemplateName(string name) =>
-        OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Overrides) is { } thing
-            ? kind.NameOf(name, thing.Laid[^1].Content)
+        OverrideKinds.Find(TemplateKind.Kind) is { } kind && OverridableItem.Find(kind, name, Shipped, Overrides) is { } item
+            ? kind.NameOf(name, item.Laid[^1].Content)
             : null;
 
     /// <summary>Returns an organisation's working calendar, for its place in the tree on a date.</summary>

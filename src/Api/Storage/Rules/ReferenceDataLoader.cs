@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
@@ -74,9 +74,9 @@ internal static class ReferenceDataLoader
         var confirmedYears = new List<int>();
         var definitions = new List<(string VersionId, string Procedure, int Version, bool Published)>();
         var switches = new Dictionary<string, SwitchOrder?>();
-        var switchboard = Switchboard.Untouched;
+        var rollout = RolloutSwitches.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();
-        var overrides = new List<OwnEntry>();
+        var overrides = new List<OverrideEntry>();
         var regulations = new List<StoredRegulation>();
         var namesakes = new List<PersonSummary>();
         // The version is read first, so the data is at least as new. The data is read again when the version changes.
@@ -103,7 +103,7 @@ internal static class ReferenceDataLoader
             CalendarNotice.Reading(notice => confirmedYears.Add(notice.Year)),
             new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
             SwitchStore.All(switches),
-            Switchboard.Reading(found => switchboard = found),
+            RolloutSwitches.Reading(found => rollout = found),
             FirstDayStore.Reading(firstDays),
             RegulationStore.ReadingReady(regulations.Add),
             NamesakeGroups.Reading(namesakes),
@@ -142,11 +142,11 @@ internal static class ReferenceDataLoader
         )
         {
             Shipped = files.Shipped,
-            Switchboard = switchboard,
+            Switchboard = rollout,
             FirstDays = firstDays.ToImmutableDictionary(),
             Regulations = [.. regulations],
             Namesakes = NamesakeGroups.ByCell(namesakes),
-            Overrides = previous?.Overrides ?? OwnLayer.Empty,
+            Overrides = previous?.Overrides ?? OverrideSet.Empty,
         };
         return overrides.Count == 0 ? loaded : loaded.With(overrides);
     }

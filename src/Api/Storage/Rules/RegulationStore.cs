@@ -1,5 +1,5 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
@@ -10,7 +10,7 @@ public sealed record DocumentName(string Number, DateOnly Date)
     public static DocumentName From(LegalBasis basis) => new(basis.Number, basis.Date);
 
     /// <summary>"208-qd/tw" is "208-QĐ/TW".</summary>
-    public bool Is(string number, DateOnly date) => Date == date && Folded.Fold(Number) == Folded.Fold(number);
+    public bool Is(string number, DateOnly date) => Date == date && TextFolding.Fold(Number) == TextFolding.Fold(number);
 
     public bool Is(LegalBasis? basis) => basis is not null && Is(basis.Number, basis.Date);
 
@@ -110,7 +110,7 @@ public sealed class RegulationStore(IDatabase database)
     public static async Task<Call> PuttingInForceAsync(
         ITransaction transaction,
         string id,
-        OwnEdition? edition,
+        UploadedEdition? edition,
         PersonId by,
         Instant at
     )
@@ -118,7 +118,7 @@ public sealed class RegulationStore(IDatabase database)
         var last = 0;
         await transaction.ReadAsync(OverrideStore.ReadingLast(found => last = found));
         var from = edition?.Edition.FirstDay ?? at.Day;
-        var entry = new OwnEntry(last + 1, OwnEdition.Kind, id, from, To: null, edition?.ToJson()) { At = at };
+        var entry = new OverrideEntry(last + 1, UploadedEdition.Kind, id, from, To: null, edition?.ToJson()) { At = at };
         return OverrideStore.Adding(entry, by);
     }
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Procedures.Api.Storage.Database;
 using Procedures.Deadlines;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Publishing;
 
 namespace Procedures.Api.Storage.Rules;

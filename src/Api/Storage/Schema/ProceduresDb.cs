@@ -15,7 +15,7 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
     public DbSet<CaseEventRow> CaseEvents => Set<CaseEventRow>();
     public DbSet<WorkItemRow> WorkItems => Set<WorkItemRow>();
     public DbSet<WorkItemAssigneeRow> WorkItemAssignees => Set<WorkItemAssigneeRow>();
-    public DbSet<KnowerRow> Circle => Set<KnowerRow>();
+    public DbSet<AccessGrantRow> Circle => Set<AccessGrantRow>();
     public DbSet<DeadlineRow> Deadlines => Set<DeadlineRow>();
     public DbSet<OutboxRow> Outbox => Set<OutboxRow>();
     public DbSet<PaperRow> Papers => Set<PaperRow>();

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Upgrades;
 /// </summary>
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
-    /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <see cref="SubjectKeys"/> changes.</summary>
+    /// <summary>Increase it when <see cref="TextFolding"/>, <see cref="NameOrder"/> or <see cref="SubjectKeys"/> changes.</summary>
     private const string RulesVersion = "5";
     private const string Setting = "spelling";
     private const int BlockSize = 2000;
@@ -61,7 +61,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             Persons,
             row => row.Person(0),
             row =>
-                (Folded.Fold(row.Text(1)), NameOrder.GetKey(row.Text(1))) is var (search, sorted)
+                (TextFolding.Fold(row.Text(1)), NameOrder.GetKey(row.Text(1))) is var (search, sorted)
                 && (search != row.Text(2) || sorted != row.Text(3))
                     ? [PutPerson.With(row.Person(0), search, sorted)]
                     : [],
@@ -70,7 +70,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         var organisations = new List<Call>();
         await database.ReadAsync(cancel, new Query(Organisations.With(), row =>
             {
-                if (Folded.Fold($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4))
+                if (TextFolding.Fold($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4))
                     organisations.Add(PutOrganisation.With(row.Int(0), search));
             }));
         if (organisations.Count > 0)
@@ -83,9 +83,9 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     private IEnumerable<Call> OfCase(Row row)
     {
         // if the case has a title, the subject's name follows it in the search column
-        var beginning = Folded.Fold($"{row.Text(1)} {row.DecryptedText(2)}");
+        var beginning = TextFolding.Fold($"{row.Text(1)} {row.DecryptedText(2)}");
         var stored = row.DecryptedText(3);
-        var refolded = Folded.Fold(stored);
+        var refolded = TextFolding.Fold(stored);
         var search = refolded.StartsWith(beginning, StringComparison.Ordinal) ? refolded : beginning;
         var isRestricted = ((Confidentiality)row.Int(5)).IsNeedToKnow();
         if (search != stored)

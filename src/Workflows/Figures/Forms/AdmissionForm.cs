@@ -16,7 +16,7 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
         Admitting = "grassroots.admitting",
         NotAdmitting = "grassroots.not-admitting";
 
-    public override IEnumerable<FormRow> Rows(FormLook look) =>
+    public override IEnumerable<FormRow> Rows(ReportFormContext context) =>
         [
             new(Prefix, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
             new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
@@ -24,11 +24,11 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             new(Religion, new("Có tôn giáo", "Religious affiliation"), 1),
             new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Youth Union members"), 1),
             new(Readmitted, new("Kết nạp lại", "Readmitted"), 1),
-            .. MemberLines.ListForAges(Prefix, look),
+            .. MemberLines.ListForAges(Prefix, context),
             new(null, new("Trình độ học vấn", "Education")),
             .. EducationLevels.All.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
             new(null, new("Nghề nghiệp", "Occupation")),
-            .. DetailGroup.Work.Rows(Prefix, look),
+            .. DetailGroup.Work.Rows(Prefix, context),
             new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
             new(Admitting, new("Có kết nạp đảng viên", "With new members"), 1),
             new(NotAdmitting, new("Chưa kết nạp được đảng viên", "Without new members"), 1),

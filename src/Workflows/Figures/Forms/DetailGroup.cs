@@ -79,11 +79,11 @@ internal sealed record DetailGroup(
             : null;
 
     /// <param name="figure">the people to count: "members", "admitted"</param>
-    public IEnumerable<FormRow> Rows(string figure, FormLook look)
+    public IEnumerable<FormRow> Rows(string figure, ReportFormContext context)
     {
         foreach (var (suffix, _, name) in Lines)
             yield return new($"{figure}.{suffix}", name, 1);
-        if (look.Shown.Contains(Unknown(figure)))
+        if (context.Shown.Contains(Unknown(figure)))
             yield return new(Unknown(figure), UnknownName, 1) { IsRare = true };
     }
 

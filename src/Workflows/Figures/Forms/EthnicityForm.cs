@@ -10,13 +10,13 @@ public sealed record EthnicityForm()
         Women = "ethnicity-women.",
         NotEntered = "-";
 
-    public override IEnumerable<FormRow> Rows(FormLook look)
+    public override IEnumerable<FormRow> Rows(ReportFormContext context)
     {
         yield return new(Figure.Members, new("Tổng số đảng viên", "All members")) { Mark = "I" };
         yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of whom: women"), 1);
         // the country's largest group first, then the others by name, and members without an entry last
         foreach (
-            var id in look.SuffixesOf(Prefix)
+            var id in context.SuffixesOf(Prefix)
                 .OrderBy(id =>
                     id switch
                     {
@@ -40,7 +40,7 @@ public sealed record EthnicityForm()
             yield return new(Women + id, new("Trong đó: phụ nữ", "Of whom: women"), 2) { IsRare = true };
         }
         yield return new(null, new("Tôn giáo", "Religion")) { Mark = "II" };
-        foreach (var row in DetailGroup.Religion.Rows(Figure.Members, look))
+        foreach (var row in DetailGroup.Religion.Rows(Figure.Members, context))
             yield return row;
     }
 

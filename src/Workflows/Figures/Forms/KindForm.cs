@@ -25,14 +25,14 @@ public sealed record KindForm()
         (Members, new("Đảng viên", "Members"), _ => false),
     ];
 
-    public override IEnumerable<FormRow> Rows(FormLook look)
+    public override IEnumerable<FormRow> Rows(ReportFormContext context)
     {
         foreach (var (at, part) in Parts.Index())
         {
             yield return new(part.Id, part.Name) { Mark = $"{at + 1}" };
             foreach (var (id, name) in OrganisationKinds.All)
                 yield return new($"{part.Id}.{id}", name, 1);
-            if (look.Shown.Contains($"{part.Id}.{OrganisationKinds.Unsaid}"))
+            if (context.Shown.Contains($"{part.Id}.{OrganisationKinds.Unsaid}"))
                 yield return new(
                     $"{part.Id}.{OrganisationKinds.Unsaid}",
                     new("Chưa ghi loại hình", "Type not recorded"),

@@ -10,11 +10,11 @@ internal static class MemberLines
     private const int UnknownAge = int.MinValue;
 
     /// <param name="figure">the people to count: "members", "admitted"</param>
-    public static IEnumerable<FormRow> ListForAges(string figure, FormLook look) =>
+    public static IEnumerable<FormRow> ListForAges(string figure, ReportFormContext context) =>
         [
             new(null, new("Tuổi đời", "Age")),
-            .. look.Bands.AgeGroups.Select(group => new FormRow($"{figure}.{group.Id}", group.Name, 1)),
-            .. look.Shown.Contains($"{figure}.age-unknown")
+            .. context.Bands.AgeGroups.Select(group => new FormRow($"{figure}.{group.Id}", group.Name, 1)),
+            .. context.Shown.Contains($"{figure}.age-unknown")
                 ?
                 [
                     new FormRow($"{figure}.age-unknown", new("Chưa ghi ngày sinh", "Date of birth not recorded"), 1)

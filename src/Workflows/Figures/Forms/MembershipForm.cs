@@ -10,18 +10,18 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
         Exempt = Prefix + ".exempt",
         JoinDateUnknown = Prefix + ".joined-unknown";
 
-    public override IEnumerable<FormRow> Rows(FormLook look) =>
+    public override IEnumerable<FormRow> Rows(ReportFormContext context) =>
         [
             new(Prefix, new("Tổng số đảng viên", "All members")) { Mark = "I" },
             new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
             new(Probationary, new("Đảng viên dự bị", "Probationary members"), 1),
             new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
-            .. DetailGroup.Religion.Rows(Prefix, look),
+            .. DetailGroup.Religion.Rows(Prefix, context),
             new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Exempt from work and Party activities"), 1),
-            .. MemberLines.ListForAges(Prefix, look),
+            .. MemberLines.ListForAges(Prefix, context),
             new(null, new("Thời gian vào Đảng", "Date joined")),
-            .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Prefix}.{group.Id}", group.Name, 1)),
-            .. look.Shown.Contains(JoinDateUnknown)
+            .. context.Bands.JoinedGroups.Select(group => new FormRow($"{Prefix}.{group.Id}", group.Name, 1)),
+            .. context.Shown.Contains(JoinDateUnknown)
                 ?
                 [
                     new FormRow(JoinDateUnknown, new("Chưa ghi ngày vào Đảng", "Date joined not recorded"), 1)
@@ -31,11 +31,11 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
                 ]
                 : Array.Empty<FormRow>(),
             new(null, new("Nghề nghiệp", "Occupation")),
-            .. DetailGroup.Work.Rows(Prefix, look),
+            .. DetailGroup.Work.Rows(Prefix, context),
             new(null, new("Trình độ", "Education")),
-            .. DetailGroup.Schooling.Rows(Prefix, look),
-            .. DetailGroup.Degree.Rows(Prefix, look),
-            .. DetailGroup.Theory.Rows(Prefix, look),
+            .. DetailGroup.Schooling.Rows(Prefix, context),
+            .. DetailGroup.Degree.Rows(Prefix, context),
+            .. DetailGroup.Theory.Rows(Prefix, context),
         ];
 
     internal override void Count(UnitFacts unit, FormTally tally)

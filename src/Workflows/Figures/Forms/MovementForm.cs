@@ -64,15 +64,15 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
         In.Concat(Out)
             .Any(entry => entry.Figure == figure && entry.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
 
-    public override IEnumerable<FormRow> Rows(FormLook look) =>
+    public override IEnumerable<FormRow> Rows(ReportFormContext context) =>
         [
             new(Opening, new("Đảng viên đầu kỳ", "Members at start of period")) { Mark = "A" },
             new(Increase, new("Tăng trong kỳ", "Increase in the period")) { Mark = "B", Sum = Increases },
             .. In.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
             new(Decrease, new("Giảm trong kỳ", "Decrease in the period")) { Mark = "C", Sum = Decreases },
-            .. Out.Where(figure => figure.Figure != Others || look.Shown.Contains(Others))
+            .. Out.Where(figure => figure.Figure != Others || context.Shown.Contains(Others))
                 .SelectMany((figure, at) => DecreaseRows(figure.Figure, figure.Name, at)),
-            .. look.Shown.Contains(Adjusted)
+            .. context.Shown.Contains(Adjusted)
                 ?
                 [
                     new FormRow(Adjusted, new("Điều chỉnh: ghi sau khi đã chốt", "Adjustments entered after locking"))

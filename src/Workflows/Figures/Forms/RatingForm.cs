@@ -16,16 +16,16 @@ public sealed record RatingForm() : ReportForm(6, new("Kết quả đánh giá, 
     public static int YearOf(FigurePeriod period) =>
         period.IsYear || period.Last is { Month: 12, Day: 31 } ? period.Last.Year : period.Last.Year - 1;
 
-    public override IEnumerable<FormRow> Rows(FormLook look)
+    public override IEnumerable<FormRow> Rows(ReportFormContext context)
     {
         foreach (var (at, (rated, name)) in Objects.Index())
         {
             yield return new($"rated-{rated}", name)
             {
                 Mark = $"{at + 1}",
-                Sum = [.. look.Grades.Select(grade => FigureOf(rated, grade.Id))],
+                Sum = [.. context.Grades.Select(grade => FigureOf(rated, grade.Id))],
             };
-            foreach (var grade in look.Grades)
+            foreach (var grade in context.Grades)
                 yield return new(FigureOf(rated, grade.Id), grade.Name, 1);
         }
     }

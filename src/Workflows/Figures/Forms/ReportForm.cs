@@ -32,7 +32,7 @@ public sealed record FormRow(string? Figure, Text Name, int Level = 0)
 /// <summary>What the lines of a form depend on.</summary>
 /// <param name="Grades">the grades of a year's ratings, best first</param>
 /// <param name="Shown">the figures of all columns; some lines appear only when they count somebody</param>
-public sealed record FormLook(
+public sealed record ReportFormContext(
     FormBands Bands,
     ImmutableArray<(string Id, Text Name)> Grades,
     IReadOnlySet<string> Shown
@@ -64,7 +64,7 @@ public abstract record ReportForm(int Number, Text Name)
     /// <summary>The form's official code, in Vietnamese.</summary>
     public string Code => $"Biểu số {Number}-BTCTW";
 
-    public abstract IEnumerable<FormRow> Rows(FormLook look);
+    public abstract IEnumerable<FormRow> Rows(ReportFormContext context);
 
     /// <summary>What the line of a figure is called; null: no form has it.</summary>
     public static Text? NameOf(string figure) =>

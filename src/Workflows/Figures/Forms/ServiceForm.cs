@@ -23,7 +23,7 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
 
     public static string CardsOf(bool again) => again ? Cards + ".again" : Cards + ".first";
 
-    public override IEnumerable<FormRow> Rows(FormLook look)
+    public override IEnumerable<FormRow> Rows(ReportFormContext context)
     {
         foreach (var (at, (awarded, name)) in Objects.Index())
         {
@@ -37,7 +37,7 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
         }
         yield return new(Badges, new("Tặng Huy hiệu Đảng", "Party badges")) { Mark = "3" };
         foreach (
-            var years in look.SuffixesOf(Badges + ".")
+            var years in context.SuffixesOf(Badges + ".")
                 .OrderBy(years => years.Length)
                 .ThenBy(years => years, StringComparer.Ordinal)
         )

@@ -1,5 +1,5 @@
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
@@ -27,7 +27,7 @@ public static class CompetenceFields
 }
 
 /// <summary>Builds the form for the rows of a matter (who decides, for whom, on which legal basis) and reads the rows from its input.</summary>
-internal sealed class CompetenceForm(string matter, CompetenceOverride? current, OwnLook context)
+internal sealed class CompetenceForm(string matter, CompetenceOverride? current, OverrideContext context)
 {
     private const string Of = "of",
         Body = "body",
@@ -246,7 +246,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
 
     /// <summary>Reads the rows in their new order. Inconsistent input throws an error that names its field.</summary>
     /// <exception cref="RuleInputException">A row or a grade has no deciding body.</exception>
-    public CompetenceOverride Read(RuleInput typed)
+    public CompetenceOverride Read(RuleFormValues typed)
     {
         var rows = typed.Rows(Rows);
         var rowIds = (current?.Rows ?? []).Select(row => row.Case).ToHashSet();
@@ -265,10 +265,10 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         return current is null ? new(read, typed.TextOf("vi"), typed.TextOf("en")) : current with { Rows = read };
     }
 
-    private static int? FormerNumber(RuleInput typed) =>
+    private static int? FormerNumber(RuleFormValues typed) =>
         int.TryParse(typed.TextOf(Was), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private CompetenceRow Row(RuleInput typed, HashSet<string> rowIds)
+    private CompetenceRow Row(RuleFormValues typed, HashSet<string> rowIds)
     {
         var previous =
             FormerNumber(typed) is { } number && number >= 1 && number <= (current?.Rows.Length ?? 0)
@@ -296,7 +296,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         return previous is not null && JsonNode.DeepEquals(Fill(0, row), Fill(0, previous)) ? previous : row;
     }
 
-    private CompetenceRow WithParties(CompetenceRow row, RuleInput typed)
+    private CompetenceRow WithParties(CompetenceRow row, RuleFormValues typed)
     {
         CompetentParty[] parties = [.. typed.Rows(Parties).Select(Party)];
         if (parties.Length == 0)
@@ -330,7 +330,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
             };
     }
 
-    private static CompetentParty Party(RuleInput typed)
+    private static CompetentParty Party(RuleFormValues typed)
     {
         var byGrade = typed
             .TextsOf(Proposes)
@@ -358,7 +358,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         );
     }
 
-    private CompetenceCondition[] Conditions(RuleInput typed) =>
+    private CompetenceCondition[] Conditions(RuleFormValues typed) =>
         [
             .. typed.TextsOf(Targets) is { IsEmpty: false } targets
                 ? [new CompetenceCondition(CompetenceCondition.Subject, null, null, null, [.. targets])]

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using Procedures.Checks;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
@@ -11,7 +11,7 @@ namespace Procedures.Organisations;
 /// Overrides of who proposes and who decides. One item is a matter with all its rows, because the first matching row applies. An override
 /// therefore replaces the whole list from a given day.
 /// </summary>
-internal sealed class CompetenceKind : OwnKind
+internal sealed class CompetenceKind : OverrideKind
 {
     public override string Id => CompetenceOverride.Kind;
     public override Text Name => new("Thẩm quyền", "Competence");
@@ -20,15 +20,15 @@ internal sealed class CompetenceKind : OwnKind
     /// <summary>False, because each row has its own legal basis.</summary>
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
         StretchesOf(files.Competence);
 
     public override Text NameOf(string key, JsonElement content) =>
         CompetenceOverride.Read(content) is { Vi: { } name } competence ? new(name, competence.En) : new(key);
 
-    public override Text Words(string key, JsonElement content, OwnLook look)
+    public override Text Words(string key, JsonElement content, OverrideContext context)
     {
-        var words = WordsOf(key, look);
+        var words = WordsOf(key, context);
         Text[] rows = [.. CompetenceOverride.Read(content).Rows.Select(words.Describe)];
         return rows is [var only]
             ? only
@@ -41,19 +41,19 @@ internal sealed class CompetenceKind : OwnKind
         return new($"{rows} dòng", Plural.Format(rows, "row"));
     }
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
-        new CompetenceForm(key, now is { } content ? CompetenceOverride.Read(content) : null, look).Fields();
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
+        new CompetenceForm(key, now is { } content ? CompetenceOverride.Read(content) : null, context).Fields();
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look) =>
-        new CompetenceForm(key, CompetenceOverride.Read(now), look).Fill();
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context) =>
+        new CompetenceForm(key, CompetenceOverride.Read(now), context).Fill();
 
-    public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
     {
         try
         {
             var current = now is { } content ? CompetenceOverride.Read(content) : null;
-            var form = new CompetenceForm(now is null ? KeyOf(typed) : key, current, look);
-            return new(form.Read(new RuleInput(typed)).ToJson(), []);
+            var form = new CompetenceForm(now is null ? KeyOf(typed) : key, current, context);
+            return new(form.Read(new RuleFormValues(typed)).ToJson(), []);
         }
         catch (RuleInputException exception)
         {
@@ -61,9 +61,9 @@ internal sealed class CompetenceKind : OwnKind
         }
     }
 
-    public override string KeyOf(JsonElement typed) => Slug.Create(new RuleInput(typed).TextOf("vi") ?? "", []);
+    public override string KeyOf(JsonElement typed) => Slug.Create(new RuleFormValues(typed).TextOf("vi") ?? "", []);
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look)
+    public override Text? Fault(string key, JsonElement content, OverrideContext context)
     {
         CompetenceOverride competence;
         try
@@ -90,20 +90,20 @@ internal sealed class CompetenceKind : OwnKind
                         $"Dòng {index + 1}: chưa có tập thể nào được quyết định.",
                         $"Row {index + 1}: no body is authorised to decide."
                     );
-                var grade = WordsOf(key, look).GradeName(undecidedGrade);
+                var grade = WordsOf(key, context).GradeName(undecidedGrade);
                 return new(
                     $"Dòng {index + 1}: chưa có tập thể nào được quyết định {grade.Vi.ToLowerInvariant()}.",
                     $"Row {index + 1}: no body is authorised to decide on {grade.En.ToLowerInvariant()}."
                 );
             }
-            if (row.Fault([new Matter(key, key, key)], look.Known.Bodies) is { } fault)
+            if (row.Fault([new Matter(key, key, key)], context.Known.Bodies) is { } fault)
                 return new(
                     $"Dòng {index + 1} có nội dung mà bảng thẩm quyền không nhận.",
                     $"Row {index + 1}: {fault}."
                 );
             if (
                 row.Named.FirstOrDefault(party =>
-                    !look.Rules.All.Any(rule => rule.Id == party.Rule && rule.Content is ThresholdRule)
+                    !context.Rules.All.Any(rule => rule.Id == party.Rule && rule.Content is ThresholdRule)
                 ) is
                 { } without
             )
@@ -119,10 +119,10 @@ internal sealed class CompetenceKind : OwnKind
     /// Returns the steps that look up the competent body, if the procedure is about the matter. Without such steps, returns the procedure
     /// itself.
     /// </summary>
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
-        drawing.Definition.Matter != key
+    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+        graph.Definition.Matter != key
             ? []
-            : drawing
+            : graph
                 .UsesOf<MatterUse>()
                 .Select(use => use.Node.Id)
                 .Distinct()
@@ -130,7 +130,7 @@ internal sealed class CompetenceKind : OwnKind
                 .DefaultIfEmpty(new UsedAt(null));
 
     /// <summary>Describes how the deciding body would change for a member who holds no office.</summary>
-    public override Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OwnLook before, OwnLook after)
+    public override Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OverrideContext before, OverrideContext after)
     {
         if (before.Directory is not { } directory || after.Directory is not { } newDirectory)
             return null;
@@ -152,22 +152,22 @@ internal sealed class CompetenceKind : OwnKind
                 : new("Không tập thể nào", "Nobody");
     }
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) =>
         name.EndsWith("competence.json", StringComparison.Ordinal) ? StretchesOf(CompetenceTable.Load(text)) : null;
 
-    private static FrozenDictionary<string, ImmutableArray<Stretch>> StretchesOf(CompetenceTable table) =>
+    private static FrozenDictionary<string, ImmutableArray<ContentPeriod>> StretchesOf(CompetenceTable table) =>
         table.Matters.ToFrozenDictionary(
             matter => matter.Id,
             matter =>
                 table
                     .ShippedOf(matter.Id)
-                    .Select(stretch => new Stretch(
-                        stretch.From == DateOnly.MinValue ? null : stretch.From,
-                        stretch.To,
-                        new CompetenceOverride(stretch.Rows, matter.Vi, matter.En).ToJson()
+                    .Select(period => new ContentPeriod(
+                        period.From == DateOnly.MinValue ? null : period.From,
+                        period.To,
+                        new CompetenceOverride(period.Rows, matter.Vi, matter.En).ToJson()
                     )
                     {
-                        State = stretch.Rows.Max(row => StateOf(row.State)),
+                        State = period.Rows.Max(row => StateOf(row.State)),
                     })
                     .ToImmutableArray()
         );
@@ -181,7 +181,7 @@ internal sealed class CompetenceKind : OwnKind
             _ => Confidence.Assumed,
         };
 
-    private static CompetenceWords WordsOf(string key, OwnLook context) =>
+    private static CompetenceWords WordsOf(string key, OverrideContext context) =>
         new(context.Known.Bodies, context.Rules, context.Competence.ConditionsOf(key), context.Today);
 
     private static string Numbered(IEnumerable<string> rows) =>

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Organisations;
@@ -17,10 +17,10 @@ public sealed class CompetenceTable
     };
     private readonly CompetenceFile file;
     private readonly ILookup<string, CompetenceRow> shippedRowsByMatter;
-    private readonly OwnLayer overrides;
+    private readonly OverrideSet overrides;
     private readonly FrozenDictionary<int, CompetenceOverride> overridesByNumber;
 
-    private CompetenceTable(CompetenceFile file, OwnLayer overrides)
+    private CompetenceTable(CompetenceFile file, OverrideSet overrides)
     {
         this.file = file;
         this.overrides = overrides;
@@ -46,7 +46,7 @@ public sealed class CompetenceTable
     /// Returns the table with the office's overrides. On a day when a matter has an override, only the rows of that override apply.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public CompetenceTable Over(OwnLayer layer) => layer.Keys(CompetenceOverride.Kind).Any() ? new(file, layer) : this;
+    public CompetenceTable Over(OverrideSet layer) => layer.Keys(CompetenceOverride.Kind).Any() ? new(file, layer) : this;
 
     /// <summary>The matters of the table in the order of the file, followed by those that the office added.</summary>
     public ImmutableArray<Matter> Matters { get; }
@@ -78,7 +78,7 @@ public sealed class CompetenceTable
                                 .ToImmutableArray()
                         )
                 )
-                .Where(stretch => !stretch.Rows.IsEmpty),
+                .Where(period => !period.Rows.IsEmpty),
         ];
     }
 
@@ -123,7 +123,7 @@ public sealed class CompetenceTable
             );
         return file.Fault(bodies ?? Bodies.Shipped) is { } fault
             ? throw new FormatException(fault)
-            : new CompetenceTable(file, OwnLayer.Empty);
+            : new CompetenceTable(file, OverrideSet.Empty);
     }
 
     /// <summary>Who is competent in a matter for this cell on this day.</summary>

@@ -64,8 +64,8 @@ public static class FollowedHistory
     )
     {
         var result = ImmutableArray.CreateBuilder<MemberRow>();
-        var stretches = MemberHistory.Stretches(rows, from, new Instant(long.MaxValue), until);
-        foreach (var (record, first, last) in stretches.TakeWhile(stretch => !(stretch.From > until)))
+        var periods = MemberHistory.Stretches(rows, from, new Instant(long.MaxValue), until);
+        foreach (var (record, first, last) in periods.TakeWhile(period => !(period.From > until)))
             MemberHistory.Add(result, new MemberRow(change(record), first, last, at, cause));
         return result.ToImmutable();
     }

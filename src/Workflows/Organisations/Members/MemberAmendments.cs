@@ -241,7 +241,7 @@ public static class MemberAmendments
     /// </summary>
     private static MemberRow? RemovalOf(IReadOnlyList<MemberRow> history, Instant now)
     {
-        var isOut = MemberTimeline.From(history, now).Stretches.All(stretch => stretch.Record.State == MemberStates.Out);
+        var isOut = MemberTimeline.From(history, now).Stretches.All(period => period.Record.State == MemberStates.Out);
         var wasIn = history.Any(row => row.Record.State != MemberStates.Out);
         return isOut && wasIn && !IsOfCase(history[^1]) ? history[^1] : null;
     }

@@ -66,5 +66,5 @@ public static class MemberDetails
     public static IEnumerable<string> Sort(IEnumerable<string> ids) =>
         ids.Distinct(IdComparer)
             .OrderBy(id => IsOwn(id) ? KnownIds.Length : KnownIds.IndexOf(id))
-            .ThenBy(Folded.Fold, StringComparer.Ordinal);
+            .ThenBy(TextFolding.Fold, StringComparer.Ordinal);
 }

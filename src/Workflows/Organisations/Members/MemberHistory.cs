@@ -65,8 +65,8 @@ public static class MemberHistory
     public static OrganisationId? FormerCell(IReadOnlyList<MemberRow> rows, DateOnly on, Instant at)
     {
         var counted = Known(rows, at)
-            .Where(stretch => stretch.From <= on && stretch.Record.IsMember)
-            .Select(stretch => stretch.Record.Cell)
+            .Where(period => period.From <= on && period.Record.IsMember)
+            .Select(period => period.Record.Cell)
             .ToArray();
         return counted.Select(cell => (OrganisationId?)cell).LastOrDefault(cell => cell != counted[^1]);
     }

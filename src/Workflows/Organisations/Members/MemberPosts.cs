@@ -15,8 +15,8 @@ internal static class MemberPosts
         var isInOwnCell = holder.On(lastDay)?.Cell == ended.Organisation;
         var leavingDate = holder
             .SplitAt([nextDay])
-            .Stretches.Where(stretch => stretch.From >= nextDay && HasLeft(stretch.Record))
-            .Min(stretch => (DateOnly?)stretch.From);
+            .Stretches.Where(period => period.From >= nextDay && HasLeft(period.Record))
+            .Min(period => (DateOnly?)period.From);
         return leavingDate is { } day ? open.EndedBefore(day) : open;
 
         bool HasLeft(MemberRecord record) =>

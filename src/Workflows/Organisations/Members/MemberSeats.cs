@@ -61,8 +61,8 @@ internal static class MemberSeats
     ) =>
         timeline
             .SplitAt([seat.From])
-            .Stretches.Where(stretch => stretch.From >= seat.From && fits(stretch.Record, stretch.From))
-            .Min(stretch => (DateOnly?)stretch.From);
+            .Stretches.Where(period => period.From >= seat.From && fits(period.Record, period.From))
+            .Min(period => (DateOnly?)period.From);
 
     private static bool HasSuccessor(BodyMember seat, OrganisationDirectory directory) =>
         directory.SeatsAt(seat.Organisation).Any(other => other.Body == seat.Body && other.From > seat.To);

@@ -68,11 +68,11 @@ public static class MemberStates
     /// <summary>
     /// Returns the state to show to a reader. A reader who may see no sanctions sees an expelled person only as no longer on a list.
     /// </summary>
-    public static string Redact(string state, SanctionsTold told) =>
-        state == Expelled && told == SanctionsTold.Nothing ? Out : state;
+    public static string Redact(string state, SanctionVisibility told) =>
+        state == Expelled && told == SanctionVisibility.Nothing ? Out : state;
 
     /// <summary>Returns a name of the state that any reader may see, for use in refusals.</summary>
-    internal static Text UnrestrictedLabelOf(string state) => LabelOf(Redact(state, SanctionsTold.Nothing));
+    internal static Text UnrestrictedLabelOf(string state) => LabelOf(Redact(state, SanctionVisibility.Nothing));
 
     /// <summary>Members who are counted in their cell's headcount.</summary>
     public static bool IsMember(string state) => state is Probationary or Official;

@@ -7,32 +7,32 @@ internal sealed record MemberStretch(MemberRecord Record, DateOnly From, DateOnl
 /// A person's history as the register knows it now, day after day. A correction changes the timeline, checks it as a whole,
 /// and then writes the days that differ as new rows.
 /// </summary>
-internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
+internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
 {
-    public ImmutableArray<MemberStretch> Stretches => stretches;
+    public ImmutableArray<MemberStretch> Stretches => periods;
 
     public static MemberTimeline From(IReadOnlyList<MemberRow> rows, Instant now) =>
         new([.. MemberHistory.Known(rows, now).Select(known => new MemberStretch(known.Record, known.From, known.To))]);
 
     public MemberRecord? On(DateOnly day) =>
-        stretches.FirstOrDefault(stretch => stretch.From <= day && !(stretch.To < day))?.Record;
+        periods.FirstOrDefault(period => period.From <= day && !(period.To < day))?.Record;
 
     /// <summary>Returns the days on which a value changed, earliest first.</summary>
     public IEnumerable<(DateOnly Day, MemberRecord Before, MemberRecord After)> Changes<T>(
         Func<MemberRecord, T> value
     ) =>
-        stretches
-            .Zip(stretches.Skip(1))
+        periods
+            .Zip(periods.Skip(1))
             .Where(pair => !Equals(value(pair.First.Record), value(pair.Second.Record)))
             .Select(pair => (pair.Second.From, pair.First.Record, pair.Second.Record));
 
     /// <summary>Returns the timeline split so that a stretch begins on each of these days.</summary>
     public MemberTimeline SplitAt(IEnumerable<DateOnly> days)
     {
-        var split = stretches.ToList();
+        var split = periods.ToList();
         foreach (var day in days)
         {
-            var at = split.FindIndex(stretch => stretch.From < day && !(stretch.To < day));
+            var at = split.FindIndex(period => period.From < day && !(period.To < day));
             if (at < 0)
                 continue;
             split.Insert(at + 1, split[at] with { From = day });
@@ -50,12 +50,12 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     {
         var split = SplitAt([from]).Stretches;
         var changing = split
-            .Where(stretch => stretch.From >= from)
-            .TakeWhile(stretch => applies(stretch.Record))
+            .Where(period => period.From >= from)
+            .TakeWhile(period => applies(period.Record))
             .ToHashSet();
         return new([
-            .. split.Select(stretch =>
-                changing.Contains(stretch) ? stretch with { Record = change(stretch.Record) } : stretch
+            .. split.Select(period =>
+                changing.Contains(period) ? period with { Record = change(period.Record) } : period
             ),
         ]);
     }
@@ -66,20 +66,20 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     /// <summary>Returns the timeline in which the person belongs to the successor of a merged cell from the day of the merger.</summary>
     public MemberTimeline FollowingMergers(OrganisationDirectory directory)
     {
-        var mergers = stretches
-            .Select(stretch => stretch.Record.Cell)
+        var mergers = periods
+            .Select(period => period.Record.Cell)
             .Distinct()
             .SelectMany(cell => MergersOf(cell, directory));
         return new([.. SplitAt(mergers).Stretches.Select(Followed)]);
 
-        MemberStretch Followed(MemberStretch stretch) =>
-            !MemberStates.HasEnded(stretch.Record.State)
-            && directory.SuccessorAt(stretch.Record.Cell, stretch.From) is { } successor
-                ? stretch with
+        MemberStretch Followed(MemberStretch period) =>
+            !MemberStates.HasEnded(period.Record.State)
+            && directory.SuccessorAt(period.Record.Cell, period.From) is { } successor
+                ? period with
                 {
-                    Record = stretch.Record with { Cell = successor },
+                    Record = period.Record with { Cell = successor },
                 }
-                : stretch;
+                : period;
     }
 
     private static IEnumerable<DateOnly> MergersOf(OrganisationId cell, OrganisationDirectory directory)
@@ -98,14 +98,14 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     /// </summary>
     public Text? FaultSince(MemberTimeline before, OrganisationDirectory directory)
     {
-        foreach (var stretch in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
+        foreach (var period in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
         {
-            var record = stretch.Record;
-            var wasInCell = before.On(stretch.From) is { IsMember: true } earlier && earlier.Cell == record.Cell;
-            if (record.IsMember && !wasInCell && FaultOfCell(stretch, directory) is { } fault)
+            var record = period.Record;
+            var wasInCell = before.On(period.From) is { IsMember: true } earlier && earlier.Cell == record.Cell;
+            if (record.IsMember && !wasInCell && FaultOfCell(period, directory) is { } fault)
                 return fault;
-            var wasMember = before.On(stretch.From) is { IsMember: true };
-            if (record.IsMember && !wasMember && stretch.From < record.JoinDate)
+            var wasMember = before.On(period.From) is { IsMember: true };
+            if (record.IsMember && !wasMember && period.From < record.JoinDate)
                 return AdmittedOn(record);
         }
         return null;
@@ -114,7 +114,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     /// <summary>Returns the first fault that the change brings to the record of any day.</summary>
     public MemberFault? FaultSince(MemberTimeline before, MemberRules rules) =>
         SplitAt(before.Stretches.Select(known => known.From))
-            .Stretches.SelectMany(stretch => rules.FaultsOf(before.On(stretch.From), stretch.Record))
+            .Stretches.SelectMany(period => rules.FaultsOf(before.On(period.From), period.Record))
             .FirstOrDefault();
 
     internal static Text AdmittedOn(MemberRecord record) =>
@@ -123,16 +123,16 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
             $"{record.Name} was admitted on {record.Joined} and is not counted as a member before that date."
         );
 
-    private static Text? FaultOfCell(MemberStretch stretch, OrganisationDirectory directory)
+    private static Text? FaultOfCell(MemberStretch period, OrganisationDirectory directory)
     {
-        if (directory.Find(stretch.Record.Cell) is not { } cell)
+        if (directory.Find(period.Record.Cell) is not { } cell)
             return null;
-        if (stretch.From < cell.Founded)
+        if (period.From < cell.Founded)
             return TreeCheck.FoundedOn(cell);
-        if (cell.Dissolved < (stretch.To ?? DateOnly.MaxValue))
+        if (cell.Dissolved < (period.To ?? DateOnly.MaxValue))
             return TreeCheck.EndedOn(cell);
         var wasNoCell = cell.Types.Any(type =>
-            !OrganisationTypes.IsCell(type.Value) && !(type.To < stretch.From) && !(stretch.To < type.From)
+            !OrganisationTypes.IsCell(type.Value) && !(type.To < period.From) && !(period.To < type.From)
         );
         return wasNoCell
             ? new(
@@ -146,9 +146,9 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     public ImmutableArray<MemberRow> RowsSince(MemberTimeline before, Instant now, string cause)
     {
         var rows = ImmutableArray.CreateBuilder<MemberRow>();
-        foreach (var stretch in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
-            if (before.On(stretch.From) != stretch.Record)
-                MemberHistory.Add(rows, new(stretch.Record, stretch.From, stretch.To, now, cause));
+        foreach (var period in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
+            if (before.On(period.From) != period.Record)
+                MemberHistory.Add(rows, new(period.Record, period.From, period.To, now, cause));
         return rows.ToImmutable();
     }
 }

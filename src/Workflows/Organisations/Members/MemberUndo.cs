@@ -58,24 +58,24 @@ public static class MemberUndo
     /// <summary>Reverts one cause's changes. Returns null if a later act has changed the same state or cell again.</summary>
     private static MemberTimeline? Reverted(MemberTimeline timeline, MemberTimeline before, MemberTimeline after)
     {
-        var borders = before.Stretches.Concat(after.Stretches).Select(stretch => stretch.From);
+        var borders = before.Stretches.Concat(after.Stretches).Select(period => period.From);
         var reverted = ImmutableArray.CreateBuilder<MemberStretch>();
-        foreach (var stretch in timeline.SplitAt(borders).Stretches)
+        foreach (var period in timeline.SplitAt(borders).Stretches)
         {
-            var written = after.On(stretch.From) ?? stretch.Record;
+            var written = after.On(period.From) ?? period.Record;
             // a person whom the register did not know on that day is on no list
-            var earlier = before.On(stretch.From)
-                ?? (after.On(stretch.From) is null ? written : written with { State = MemberStates.Out });
-            var record = stretch.Record;
+            var earlier = before.On(period.From)
+                ?? (after.On(period.From) is null ? written : written with { State = MemberStates.Out });
+            var record = period.Record;
             var details = earlier.Details.Differing(written.Details).Select(MemberField.OfDetail);
             foreach (var field in Fields.Concat(details).Where(field => !HasSameValue(field, earlier, written)))
             {
-                if (HasSameValue(field, stretch.Record, written))
+                if (HasSameValue(field, period.Record, written))
                     record = field.Take(record, earlier);
-                else if (field.Id is "state" or "cell" && !HasSameValue(field, stretch.Record, earlier))
+                else if (field.Id is "state" or "cell" && !HasSameValue(field, period.Record, earlier))
                     return null;
             }
-            reverted.Add(stretch with { Record = record });
+            reverted.Add(period with { Record = record });
         }
         return new(reverted.ToImmutable());
     }

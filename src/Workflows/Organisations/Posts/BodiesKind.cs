@@ -1,13 +1,13 @@
 using System.Collections.Frozen;
 using Procedures.Checks;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
 
 namespace Procedures.Organisations;
 
 /// <summary>Overrides of the bodies that meet and vote. An office can add its own bodies and then give seats to their members.</summary>
-internal sealed class BodiesKind : OwnKind
+internal sealed class BodiesKind : OverrideKind
 {
     private const string Vi = "vi",
         En = "en",
@@ -20,15 +20,15 @@ internal sealed class BodiesKind : OwnKind
     public override Text? New => new("Thêm tập thể", "Add a body");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
         Bodies.Shipped.Kinds.ToFrozenDictionary(
             body => body.Id,
-            body => ImmutableArray.Create(new Stretch(null, null, PostBook.ToJson(body)))
+            body => ImmutableArray.Create(new ContentPeriod(null, null, PostBook.ToJson(body)))
         );
 
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<BodyKind>(content).Name;
 
-    public override Text Words(string key, JsonElement content, OwnLook look)
+    public override Text Words(string key, JsonElement content, OverrideContext context)
     {
         var body = PostBook.Read<BodyKind>(content);
         return new(Describe(body, Language.Vietnamese), Describe(body, Language.English));
@@ -49,7 +49,7 @@ internal sealed class BodiesKind : OwnKind
             }.OfType<string>()
         );
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
         [
             new(Vi, FieldType.Text, new("Tên tập thể", "Body name"))
             {
@@ -83,7 +83,7 @@ internal sealed class BodiesKind : OwnKind
                 ],
         ];
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look)
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
     {
         var body = PostBook.Read<BodyKind>(now);
         return new()
@@ -96,9 +96,9 @@ internal sealed class BodiesKind : OwnKind
         };
     }
 
-    public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
     {
-        var form = new RuleInput(typed);
+        var form = new RuleFormValues(typed);
         if (now is null)
             key = KeyOf(typed);
         var name = form.TextOf(Vi)!;
@@ -115,20 +115,20 @@ internal sealed class BodiesKind : OwnKind
         if (!Bodies.Shipped.IsKnown(key))
             body = body with { Committee = form.IsYes(Committee) };
         if (
-            look.Known.Bodies.Kinds.Any(other =>
+            context.Known.Bodies.Kinds.Any(other =>
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
             )
         )
-            return OwnContent.Wrong(Vi, "Đã có tập thể tên này.", "A body with this name already exists.");
+            return OverrideContent.Wrong(Vi, "Đã có tập thể tên này.", "A body with this name already exists.");
         return PostBook.FaultOf(body) is { } fault
-            ? OwnContent.Wrong(At, fault.Vi, fault.En)
+            ? OverrideContent.Wrong(At, fault.Vi, fault.En)
             : new(PostBook.ToJson(body), []);
     }
 
     public override string KeyOf(JsonElement typed) =>
-        Slug.Create(new RuleInput(typed).TextOf(Vi) ?? "", Bodies.Shipped.All);
+        Slug.Create(new RuleFormValues(typed).TextOf(Vi) ?? "", Bodies.Shipped.All);
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look)
+    public override Text? Fault(string key, JsonElement content, OverrideContext context)
     {
         try
         {
@@ -142,8 +142,8 @@ internal sealed class BodiesKind : OwnKind
         }
     }
 
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
-        drawing
+    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+        graph
             .Uses.Where(use => use.Use is KindUse { OfBody: { } body } && body == key)
             .Select(use => use.Node.Id)
             .Distinct()

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Organisations;
@@ -64,7 +64,7 @@ public sealed class PostBook
     /// If the office withdraws one of its own, it stays known as retired, for the people who hold it.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public PostBook Over(OwnLayer layer)
+    public PostBook Over(OverrideSet layer)
     {
         return With(
             Last<PostKind>(PostKindId, kind => kind with { Retired = true }, Roles.IsKnown),

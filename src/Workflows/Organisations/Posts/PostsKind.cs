@@ -1,13 +1,13 @@
 using System.Collections.Frozen;
 using Procedures.Checks;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
 
 namespace Procedures.Organisations;
 
 /// <summary>Overrides of posts. An office can add its own posts and reword the existing ones.</summary>
-internal sealed class PostsKind : OwnKind
+internal sealed class PostsKind : OverrideKind
 {
     private const string Vi = "vi",
         En = "en",
@@ -24,21 +24,21 @@ internal sealed class PostsKind : OwnKind
     public override Text? New => new("Thêm chức danh", "Add a post");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
         Roles.Shipped.Kinds.ToFrozenDictionary(
             post => post.Id,
-            post => ImmutableArray.Create(new Stretch(null, null, PostBook.ToJson(post)))
+            post => ImmutableArray.Create(new ContentPeriod(null, null, PostBook.ToJson(post)))
         );
 
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<PostKind>(content).Name;
 
-    public override Text Words(string key, JsonElement content, OwnLook look) =>
-        PostWords.Describe(PostBook.Read<PostKind>(content), look.Known.Roles);
+    public override Text Words(string key, JsonElement content, OverrideContext context) =>
+        PostWords.Describe(PostBook.Read<PostKind>(content), context.Known.Roles);
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look)
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context)
     {
         var post = now is { } content ? PostBook.Read<PostKind>(content) : null;
-        var others = look.Known.Roles.Kinds.Where(other =>
+        var others = context.Known.Roles.Kinds.Where(other =>
             other.Id != key
             && !other.At.IsEmpty
             && !other.May.Contains(PostRight.Administer)
@@ -107,7 +107,7 @@ internal sealed class PostsKind : OwnKind
         ];
     }
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look)
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
     {
         var post = PostBook.Read<PostKind>(now);
         return new()
@@ -128,9 +128,9 @@ internal sealed class PostsKind : OwnKind
         };
     }
 
-    public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
     {
-        var form = new RuleInput(typed);
+        var form = new RuleFormValues(typed);
         if (now is null)
             key = KeyOf(typed);
         var before = now is { } content ? PostBook.Read<PostKind>(content) : null;
@@ -150,20 +150,20 @@ internal sealed class PostsKind : OwnKind
                 ?? [.. PostWords.ToGive.Where(right => form.TextsOf(May).Contains(WordOf(right)))],
         };
         if (
-            look.Known.Roles.Kinds.Any(other =>
+            context.Known.Roles.Kinds.Any(other =>
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
             )
         )
-            return OwnContent.Wrong(Vi, "Đã có chức danh tên này.", "A post with this name already exists.");
-        return look.Known.FaultOf(post) is { } fault
-            ? OwnContent.Wrong(StandIns, fault.Vi, fault.En)
+            return OverrideContent.Wrong(Vi, "Đã có chức danh tên này.", "A post with this name already exists.");
+        return context.Known.FaultOf(post) is { } fault
+            ? OverrideContent.Wrong(StandIns, fault.Vi, fault.En)
             : new(PostBook.ToJson(post), []);
     }
 
     public override string KeyOf(JsonElement typed) =>
-        Slug.Create(new RuleInput(typed).TextOf(Vi) ?? "", Roles.Shipped.All);
+        Slug.Create(new RuleFormValues(typed).TextOf(Vi) ?? "", Roles.Shipped.All);
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look)
+    public override Text? Fault(string key, JsonElement content, OverrideContext context)
     {
         try
         {
@@ -174,7 +174,7 @@ internal sealed class PostsKind : OwnKind
             var rights = Roles.Shipped.Find(key)?.May ?? PostWords.ToGive;
             var hasExtraRights = post.May.Except(rights).Any();
             var isIncomplete = Roles.Shipped.IsKnown(key) ? rights.Except(post.May).Any() : post.At.IsEmpty;
-            return hasExtraRights || isIncomplete ? RightsNotAllowed : look.Known.FaultOf(post);
+            return hasExtraRights || isIncomplete ? RightsNotAllowed : context.Known.FaultOf(post);
         }
         catch (FormatException exception)
         {
@@ -182,18 +182,18 @@ internal sealed class PostsKind : OwnKind
         }
     }
 
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
+    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
         [
             .. UnknownRoleOrPlace
-                .PostsIn(drawing)
+                .PostsIn(graph)
                 .Where(named => named.Who.Role == key)
                 .Select(named => named.Node)
                 .Concat(
-                    drawing.UsesOf<KindUse>().Where(use => use.Use.OfPost == key).Select(use => (string?)use.Node.Id)
+                    graph.UsesOf<KindUse>().Where(use => use.Use.OfPost == key).Select(use => (string?)use.Node.Id)
                 )
                 .Distinct()
                 .Select(node => new UsedAt(node)),
-            .. drawing
+            .. graph
                 .Papers.Where(paper => paper.Paper.Signs == key)
                 .Select(paper => new UsedAt(paper.Node, paper.Paper.Name)),
         ];

@@ -1,7 +1,7 @@
 namespace Procedures.Organisations;
 
 /// <summary>How much a reader may see of the sanctions of a member or an organisation.</summary>
-public enum SanctionsTold
+public enum SanctionVisibility
 {
     /// <summary>Nothing, as if there had never been a sanction.</summary>
     Nothing,
@@ -23,7 +23,7 @@ public static class SanctionRights
 
     /// <param name="place">the member's cell, even after an expulsion; or the sanctioned organisation itself</param>
     /// <param name="reader">the person whose posts of today are checked</param>
-    public static SanctionsTold Compute(
+    public static SanctionVisibility Compute(
         OrganisationId place,
         PersonId reader,
         OrganisationDirectory directory,
@@ -31,11 +31,11 @@ public static class SanctionRights
     )
     {
         if (directory.Find(place) is null)
-            return SanctionsTold.Nothing;
+            return SanctionVisibility.Nothing;
         var posts = directory.PostsOf(reader, today).Select(post => (post.Role, post.Organisation)).ToArray();
         var above = directory.AncestorsAt(place, today).ToArray();
         if (posts.Any(post => directory.Roles.IsInspection(post.Role) && above.Contains(post.Organisation)))
-            return SanctionsTold.All;
+            return SanctionVisibility.All;
         var manager = OrganisationTypes.IsCell(directory.TypeAt(place, today))
             ? directory.Place(Places.Grassroots, place, today)
             : directory.Place(Places.Above, place, today);
@@ -43,11 +43,11 @@ public static class SanctionRights
             post.Organisation == place && post.Role is Roles.CellSecretary or Roles.CommitteeSecretary
             || post.Organisation == manager && Committee.Contains(post.Role)
         )
-            ? SanctionsTold.InForce
-            : SanctionsTold.Nothing;
+            ? SanctionVisibility.InForce
+            : SanctionVisibility.Nothing;
     }
 
     /// <summary>Checks whether this level of access allows reading the sanction.</summary>
-    public static bool MayRead(this SanctionsTold told, RegisterRecord sanction, DateOnly today) =>
-        told == SanctionsTold.All || told == SanctionsTold.InForce && Sanctions.IsInForce(sanction, today);
+    public static bool MayRead(this SanctionVisibility told, RegisterRecord sanction, DateOnly today) =>
+        told == SanctionVisibility.All || told == SanctionVisibility.InForce && Sanctions.IsInForce(sanction, today);
 }

@@ -139,7 +139,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
 
     public string Describe(Duration duration) => language.Say(duration.Vi, duration.En);
 
-    public ImmutableArray<LadderRung> RemindersOf(WorkflowPart? group)
+    public ImmutableArray<ScheduledReminder> RemindersOf(WorkflowPart? group)
     {
         if (group is null)
             return [];

@@ -10,14 +10,14 @@ namespace Procedures.Publishing;
 public sealed class ReminderWords(Roles roles, Definition? definition = null)
 {
     /// <summary>Names everybody whom a row reminds.</summary>
-    public Text Recipients(LadderRung row)
+    public Text Recipients(ScheduledReminder row)
     {
         var names = row.To.Select(Recipient).ToArray();
         return new(string.Join(", ", names.Select(name => name.Vi)), string.Join(", ", names.Select(name => name.En)));
     }
 
     /// <summary>One phrase for each row that is new or gone.</summary>
-    internal IEnumerable<Text> Changes(ImmutableArray<LadderRung> before, ImmutableArray<LadderRung> after)
+    internal IEnumerable<Text> Changes(ImmutableArray<ScheduledReminder> before, ImmutableArray<ScheduledReminder> after)
     {
         var removed = before.Where(row => !after.Any(row.IsSameAs)).ToList();
         foreach (var row in after.Where(row => !before.Any(row.IsSameAs)))
@@ -39,7 +39,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
             yield return new($"bỏ lần nhắc {oldText.Vi}", $"removed reminder {oldText.En}");
     }
 
-    internal Text Row(LadderRung row)
+    internal Text Row(ScheduledReminder row)
     {
         var when = When(row);
         var to = Recipients(row);
@@ -50,7 +50,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
         return new($"{plain.Vi}, kèm lời nhắc “{note.Vi}”", $"{plain.En}, with the message “{note.En}”");
     }
 
-    private static Text When(LadderRung row)
+    private static Text When(ScheduledReminder row)
     {
         var distance = new Duration(row.Offset, row.Unit);
         return row switch
@@ -65,8 +65,8 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
     private Text Recipient(string to) =>
         to.Split('@') switch
         {
-            [LadderRung.Handler] => new("người xử lý", "the assignee"),
-            [LadderRung.Head] => new("người đứng đầu đơn vị xử lý", "the head of the unit"),
+            [ScheduledReminder.Handler] => new("người xử lý", "the assignee"),
+            [ScheduledReminder.Head] => new("người đứng đầu đơn vị xử lý", "the head of the unit"),
             [var role, var place] => Post(role, place),
             _ => roles.Find(to)?.Name ?? FieldName(to) ?? new("người trong hồ sơ", "a person from the case"),
         };

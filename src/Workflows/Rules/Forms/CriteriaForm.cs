@@ -101,7 +101,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             ]),
         };
 
-    protected override CriteriaRule Read(RuleInput typed, CriteriaRule? current)
+    protected override CriteriaRule Read(RuleFormValues typed, CriteriaRule? current)
     {
         var rows = typed.Rows("criteria");
         var ids = RowIdentity.Ids(rows);
@@ -123,7 +123,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     }
 
     private static Criterion ReadCriterion(
-        RuleInput row,
+        RuleFormValues row,
         string id,
         Criterion? before,
         IReadOnlyCollection<CriteriaGroup> groups
@@ -162,7 +162,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     /// <summary>
     /// Builds the groups from the typed names. If a group's name is gone and its criteria have a new name, the group was renamed.
     /// </summary>
-    private static List<CriteriaGroup> Groups(ImmutableArray<RuleInput> rows, CriteriaRule? current)
+    private static List<CriteriaGroup> Groups(ImmutableArray<RuleFormValues> rows, CriteriaRule? current)
     {
         CriteriaGroup[] before = [.. current?.InOrder ?? []];
         var names = rows.Select(row => row.TextOf("group")).OfType<string>().Distinct().ToArray();
@@ -209,7 +209,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     private static string AnswerOf(Value value) =>
         value.ToJson()?.ToString() is { } id ? Answers.FirstOrDefault(answer => answer.Id == id).Vi ?? id : "";
 
-    private static ImmutableArray<Worth> ReadScale(RuleInput row, Criterion before)
+    private static ImmutableArray<Worth> ReadScale(RuleFormValues row, Criterion before)
     {
         if (row.TextOf("worth") is not { } typed)
             return [];
@@ -243,7 +243,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     }
 
     /// <summary>Returns null for a word. A number that cannot be read is refused, so that it does not pass for a word.</summary>
-    private static decimal? NumberIn(RuleInput row, string text)
+    private static decimal? NumberIn(RuleFormValues row, string text)
     {
         var typed = text.TrimEnd('%', ' ');
         if (TypedNumber.ProblemOf(typed, Language.Vietnamese) is not ({ } problem and not NumberProblem.NotANumber))

@@ -57,7 +57,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         ];
 
     /// <summary>Returns the gates whose conditions can be chosen: the rule's own, or those of all rules if the rule is new.</summary>
-    private static IEnumerable<Gate> KnownGates(GatesRule? current, RuleFormContext context)
+    private static IEnumerable<GradeRestriction> KnownGates(GatesRule? current, RuleFormContext context)
     {
         var allRules = context.Rules.All.Select(value => value.Content).OfType<GatesRule>();
         var rules = current is null ? allRules : [current];
@@ -101,7 +101,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             ]),
         };
 
-    protected override GatesRule Read(RuleInput typed, GatesRule? current)
+    protected override GatesRule Read(RuleFormValues typed, GatesRule? current)
     {
         var rows = typed.Rows("gates");
         var ids = RowIdentity.Ids(rows);
@@ -113,7 +113,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     var vi = row.TextOf("vi")!;
                     var sourceGate = current?.Gates.FirstOrDefault(gate => gate.Id == row.TextOf("unless"))
                         ?? throw row.ErrorAt("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
-                    return new Gate(
+                    return new GradeRestriction(
                         ids[at],
                         row.TextsOf("blocks"),
                         WithLimit(sourceGate.Unless, row),
@@ -125,7 +125,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         ]);
     }
 
-    private static Condition WithLimit(Condition unless, RuleInput row)
+    private static Condition WithLimit(Condition unless, RuleFormValues row)
     {
         var json = unless.ToJson();
         var comparisons = NumericComparisons(json);

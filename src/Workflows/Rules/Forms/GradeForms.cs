@@ -18,7 +18,7 @@ internal static class RowIdentity
 
     /// <summary>Returns the ids of the rows. A new row gets an id made from its name.</summary>
     public static ImmutableArray<string> Ids(
-        ImmutableArray<RuleInput> rows,
+        ImmutableArray<RuleFormValues> rows,
         string name = "vi",
         params IEnumerable<string> reserved
     )
@@ -119,7 +119,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
             ]),
         };
 
-    protected override GradesRule Read(RuleInput typed, GradesRule? current)
+    protected override GradesRule Read(RuleFormValues typed, GradesRule? current)
     {
         var rows = typed.Rows("grades");
         var ids = RowIdentity.Ids(rows);
@@ -184,7 +184,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
             ]),
         };
 
-    protected override BandsRule Read(RuleInput typed, BandsRule? current)
+    protected override BandsRule Read(RuleFormValues typed, BandsRule? current)
     {
         var rows = typed.Rows("bands");
         for (var i = 0; i < rows.Length; i++)

@@ -25,7 +25,7 @@ internal sealed class ListForm : RuleForm<ListRule>
             ? new() { ["items"] = new JsonArray([.. current.Items.Select(item => new JsonObject { ["item"] = item })]) }
             : new() { ["chosen"] = new JsonArray([.. current.Items.Select(item => JsonValue.Create(item))]) };
 
-    protected override ListRule Read(RuleInput typed, ListRule? current)
+    protected override ListRule Read(RuleFormValues typed, ListRule? current)
     {
         // kept items keep their order, because the order matters in some lists
         var chosen = typed.TextsOf("chosen");

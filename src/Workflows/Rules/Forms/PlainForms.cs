@@ -48,7 +48,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
             ["before"] = current.Duration.Amount < 0,
         };
 
-    protected override DurationRule Read(RuleInput typed, DurationRule? current) =>
+    protected override DurationRule Read(RuleFormValues typed, DurationRule? current) =>
         new(
             new(typed.IsYes("before") ? -typed.Whole("amount") : typed.Whole("amount"), UnitOf(typed.TextOf("unit"))),
             current?.CountedFrom,
@@ -74,7 +74,7 @@ internal sealed class CountForm : RuleForm<CountRule>
 
     protected override JsonObject Fill(CountRule current) => new() { ["count"] = current.Count };
 
-    protected override CountRule Read(RuleInput typed, CountRule? current) =>
+    protected override CountRule Read(RuleFormValues typed, CountRule? current) =>
         new(typed.Whole("count")) { Min = current?.Min, Max = current?.Max };
 }
 
@@ -88,7 +88,7 @@ internal sealed class FlagForm : RuleForm<FlagRule>
 
     protected override JsonObject Fill(FlagRule current) => new() { ["on"] = current.On };
 
-    protected override FlagRule Read(RuleInput typed, FlagRule? current) => new(typed.IsYes("on"));
+    protected override FlagRule Read(RuleFormValues typed, FlagRule? current) => new(typed.IsYes("on"));
 }
 
 /// <summary>The form that chooses the date of a case from which something is counted.</summary>
@@ -114,7 +114,7 @@ internal sealed class DateForm : RuleForm<DateRule>
 
     protected override JsonObject Fill(DateRule current) => new() { ["date"] = current.Date };
 
-    protected override DateRule Read(RuleInput typed, DateRule? current) => new(typed.TextOf("date")!);
+    protected override DateRule Read(RuleFormValues typed, DateRule? current) => new(typed.TextOf("date")!);
 }
 
 /// <summary>How a statutory deadline is extended.</summary>
@@ -143,7 +143,7 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
             ["by"] = current.By,
         };
 
-    protected override ExtensionRule Read(RuleInput typed, ExtensionRule? current) =>
+    protected override ExtensionRule Read(RuleFormValues typed, ExtensionRule? current) =>
         new(
             new(typed.Whole("amount"), DurationForm.UnitOf(typed.TextOf("unit"))),
             typed.Whole("times"),

@@ -85,7 +85,7 @@ internal static class RecordFigureForm
             ["is"] = figure.Is,
         };
 
-    public static RecordFigure Read(RuleInput row, RecordRule kind, RecordRule? before)
+    public static RecordFigure Read(RuleFormValues row, RecordRule kind, RecordRule? before)
     {
         var name = row.TextOf("vi")!;
         var english = before?.Figures.FirstOrDefault(figure => figure.Vi == name)?.En ?? name;
@@ -111,7 +111,7 @@ internal static class RecordFigureForm
         };
     }
 
-    private static string? FieldIdOf(RuleInput row, string input, IEnumerable<RecordField> candidates)
+    private static string? FieldIdOf(RuleFormValues row, string input, IEnumerable<RecordField> candidates)
     {
         if (row.TextOf(input) is not { } words)
             return null;

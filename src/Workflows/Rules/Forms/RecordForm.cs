@@ -13,7 +13,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     public override Text Name => new("Sổ theo dõi", "Record type");
 
     /// <summary>The id of the new rule. Null if the form is of another content.</summary>
-    public static string? KeyOf(RuleInput typed) =>
+    public static string? KeyOf(RuleFormValues typed) =>
         typed.TextOf(KindName) is { } name
             ? OfficeRecords.RuleOf(Slug.Create(name, RecordKinds.All.Select(kind => kind.Id)))
             : null;
@@ -119,7 +119,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             [RowIdentity.Was] = field.Id,
         };
 
-    protected override RecordRule Read(RuleInput typed, RecordRule? current)
+    protected override RecordRule Read(RuleFormValues typed, RecordRule? current)
     {
         var name = typed.TextOf(KindName)!;
         var rows = typed.Rows("fields");
@@ -143,7 +143,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
         };
     }
 
-    private static RecordField FieldOf(RuleInput row, string id, RecordField? before)
+    private static RecordField FieldOf(RuleFormValues row, string id, RecordField? before)
     {
         var name = row.TextOf("vi")!;
         var english = RowIdentity.English(name, before?.Vi, before?.En);

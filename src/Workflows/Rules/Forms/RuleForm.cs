@@ -16,7 +16,7 @@ internal abstract class RuleForm
     public abstract JsonObject Fill(RuleContent current);
 
     /// <exception cref="RuleInputException">The input is inconsistent.</exception>
-    public abstract RuleContent Read(RuleInput typed, RuleContent? current);
+    public abstract RuleContent Read(RuleFormValues typed, RuleContent? current);
 
     /// <summary>Builds a condition that holds when another field has one of the given choices.</summary>
     internal static Condition WhenChosen(string field, params string[] chosen) =>
@@ -43,11 +43,11 @@ internal abstract class RuleForm<T> : RuleForm
 
     public sealed override JsonObject Fill(RuleContent current) => Fill((T)current);
 
-    public sealed override RuleContent Read(RuleInput typed, RuleContent? current) => Read(typed, (T?)current);
+    public sealed override RuleContent Read(RuleFormValues typed, RuleContent? current) => Read(typed, (T?)current);
 
     protected abstract ImmutableArray<Field> Fields(T? current, RuleFormContext context);
     protected abstract JsonObject Fill(T current);
-    protected abstract T Read(RuleInput typed, T? current);
+    protected abstract T Read(RuleFormValues typed, T? current);
 }
 
 /// <summary>What the choices of a form come from.</summary>
@@ -71,7 +71,7 @@ internal sealed class RuleInputException(string path, string vi, string en) : Ex
 }
 
 /// <summary>A form that was read: every value has its field's type.</summary>
-internal readonly record struct RuleInput(JsonElement Data, string Path = "")
+internal readonly record struct RuleFormValues(JsonElement Data, string Path = "")
 {
     private Value GetValue(string field) => Value.GetValue(Data, field);
 
@@ -87,10 +87,10 @@ internal readonly record struct RuleInput(JsonElement Data, string Path = "")
 
     public ImmutableArray<string> TextsOf(string field) => [.. Data.ItemsOf(field).Select(item => item.GetString()!)];
 
-    public ImmutableArray<RuleInput> Rows(string field)
+    public ImmutableArray<RuleFormValues> Rows(string field)
     {
         var parentPath = Path;
-        return [.. Data.ItemsOf(field).Select((row, at) => new RuleInput(row, $"{parentPath}{field}[{at}]."))];
+        return [.. Data.ItemsOf(field).Select((row, at) => new RuleFormValues(row, $"{parentPath}{field}[{at}]."))];
     }
 
     public RuleInputException ErrorAt(string field, string vi, string en) => new(Path + field, vi, en);

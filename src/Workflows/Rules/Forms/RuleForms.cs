@@ -10,7 +10,7 @@ internal static class RuleForms
         List = new ListForm(),
         Date = new DateForm(),
         Extension = new ExtensionForm(),
-        Ladder = new LadderForm(),
+        Ladder = new ReminderScheduleForm(),
         Cap = new CapForm(),
         Grades = new GradesForm(),
         Bands = new BandsForm(),

@@ -134,7 +134,7 @@ internal static class RuleWords
                 .Rules.All.SelectMany(value =>
                     value.Content switch
                     {
-                        LadderRule ladder => ladder.Ladder.Rungs.SelectMany(rung => rung.To),
+                        ReminderScheduleRule schedule => schedule.Ladder.Rungs.SelectMany(reminder => reminder.To),
                         ExtensionRule extension => [extension.By],
                         _ => [],
                     }

@@ -61,7 +61,7 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
             ["base"] = current.Base,
         };
 
-    protected override ThresholdRule Read(RuleInput typed, ThresholdRule? current)
+    protected override ThresholdRule Read(RuleFormValues typed, ThresholdRule? current)
     {
         var part = typed.Whole("part");
         var whole = typed.Whole("whole");
@@ -128,7 +128,7 @@ internal sealed class CapForm : RuleForm<CapRule>
             ["joinBelow"] = current.JoinBelow == 0 ? null : current.JoinBelow,
         };
 
-    protected override CapRule Read(RuleInput typed, CapRule? current) =>
+    protected override CapRule Read(RuleFormValues typed, CapRule? current) =>
         new(
             typed.Whole("part"),
             typed.Whole("whole"),

@@ -124,19 +124,19 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         var mustEscalate =
             deadline is { Statutory: true, Passed: false } && Run.Spans.SpanOf(deadline) is not { ComesByItself: true };
         var skipped = RemindersOf(deadline)
-            .Where(rung => Now > Instant.StartOf(rung.On) + Morning)
-            .Where(rung => !mustEscalate || rung.On <= deadline.LateAfter);
-        return deadline with { Sent = [.. skipped.Select(rung => rung.Index)] };
+            .Where(reminder => Now > Instant.StartOf(reminder.On) + Morning)
+            .Where(reminder => !mustEscalate || reminder.On <= deadline.LateAfter);
+        return deadline with { Sent = [.. skipped.Select(reminder => reminder.Index)] };
     }
 
     /// <summary>With a new due date the reminder schedule starts again.</summary>
     internal Deadline RestartReminders(Deadline deadline) => Schedule(SkipPastReminders(deadline));
 
-    internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> RemindersOf(Deadline deadline) =>
-        ScheduleOf(deadline)?.ListInOrder(deadline.LateAfter, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
+    internal IEnumerable<(int Index, DateOnly On, ScheduledReminder Rung)> RemindersOf(Deadline deadline) =>
+        ScheduleOf(deadline)?.ListInOrder(deadline.LateAfter, Calendar).Select((reminder, index) => (index, reminder.On, reminder.Rung))
         ?? [];
 
-    private Ladder? ScheduleOf(Deadline deadline) =>
+    private ReminderSchedule? ScheduleOf(Deadline deadline) =>
         deadline.Plan.Designed
         ?? (deadline.Ladder is { } preset ? Facts.Rules.GetValue(preset, deadline.Start, Facts.Province).Ladder : null);
 
@@ -148,8 +148,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         if (deadline.IsWait)
             return deadline with { Next = Instant.StartOf(deadline.Due) };
         var moments = RemindersOf(deadline)
-            .Where(rung => !deadline.Sent.Contains(rung.Index))
-            .Select(rung => Instant.StartOf(rung.On) + Morning);
+            .Where(reminder => !deadline.Sent.Contains(reminder.Index))
+            .Select(reminder => Instant.StartOf(reminder.On) + Morning);
         if (!deadline.Passed)
             moments = moments.Append(Instant.StartOf(deadline.LateAfter.AddDays(1)));
         return deadline with { Next = moments.Order().Cast<Instant?>().FirstOrDefault() };

@@ -30,7 +30,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         }
     }
 
-    private Reminded ReminderOf(Deadline deadline, int index, DateOnly on, LadderRung row)
+    private Reminded ReminderOf(Deadline deadline, int index, DateOnly on, ScheduledReminder row)
     {
         var afterSending = Run.Counting.Schedule(
             deadline with
@@ -65,7 +65,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
 
     private bool IsSecret(string? step) => step is not null && Definition.SecretStepsIn(State).Contains(step);
 
-    private ImmutableArray<Recipient> Recipients(Deadline deadline, LadderRung row)
+    private ImmutableArray<Recipient> Recipients(Deadline deadline, ScheduledReminder row)
     {
         var assignees = WorkUnder(deadline).SelectMany(AssigneesOf).ToArray();
         var responsible = (Run.Spans.SpanOf(deadline)?.Who ?? [])
@@ -86,8 +86,8 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         IEnumerable<Assignee> PeopleNamed(string to) =>
             to.Split('@') switch
             {
-                [LadderRung.Handler] => responsible.Concat(assignees),
-                [LadderRung.Head] => units.SelectMany(unit => Heads(unit)),
+                [ScheduledReminder.Handler] => responsible.Concat(assignees),
+                [ScheduledReminder.Head] => units.SelectMany(unit => Heads(unit)),
                 [var role, var place] => PostHolders(role, place, units.Length > 0 ? units[0] : null),
                 _ => Run.Routing.Addressees(
                     new Who(null, null, CasePersonPath(to), null),

@@ -73,7 +73,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         };
     }
 
-    private static bool Reads(Check check, HashSet<string> fields, HumanStep step) =>
+    private static bool Reads(OutcomeCheck check, HashSet<string> fields, HumanStep step) =>
         check
             .That.References.Select(reference => reference.Name)
             .Append(check.Path)

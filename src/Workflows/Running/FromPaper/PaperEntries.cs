@@ -16,26 +16,26 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
     internal Decision Enter(WorkItem item, CompleteWorkItem done, PaperOrigin origin)
     {
         RefuseUnless(origin.Step == item.Step, Refusal.StaleVersion);
-        RefuseUnless(PaperRights.Allows(State, Definition, item), PaperRights.NotFromPaper);
-        RefuseUnless(MayEnter(item), PaperRights.NotYours);
+        RefuseUnless(PaperEntryRights.Allows(State, Definition, item), PaperEntryRights.NotFromPaper);
+        RefuseUnless(MayEnter(item), PaperEntryRights.NotYours);
         var step = PaperForms.AdaptStep(Definition.Step(item.Step), Definition);
         RefuseUnless(
-            FormChecks.ChosenIn(step, done.Outcome) is not { } chosen || PaperRights.Allows(chosen),
-            PaperRights.NotFromPaper
+            FormChecks.ChosenIn(step, done.Outcome) is not { } chosen || PaperEntryRights.Allows(chosen),
+            PaperEntryRights.NotFromPaper
         );
         var accepted = Run.Completion.Enter(item, step, done, AsPaper);
         if (accepted.Answer is { Outcome: Answer.Rerouted, Explanation: { } reason })
-            return Decision.Refuse(Refusal.ForField(step.EventDate!, PaperRights.NotFromPaper.Code, reason));
+            return Decision.Refuse(Refusal.ForField(step.EventDate!, PaperEntryRights.NotFromPaper.Code, reason));
         // whatever ends a case has decided it
-        RefuseUnless(!accepted.State.IsClosed, PaperRights.NotFromPaper);
+        RefuseUnless(!accepted.State.IsClosed, PaperEntryRights.NotFromPaper);
         return accepted;
     }
 
     internal bool MayEnter(WorkItem item) =>
         By.Person is { } person
-        && PaperRights.Allows(State, Definition, item)
+        && PaperEntryRights.Allows(State, Definition, item)
         && !Run.Outside.StepOf(item).IsOutside
-        && (PaperRights.IsAssignee(item, person) || IsOfficerFor(item));
+        && (PaperEntryRights.IsAssignee(item, person) || IsOfficerFor(item));
 
     internal bool IsOfficerFor(WorkItem item)
     {
@@ -44,7 +44,7 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         var handler = Run.Routing.SeatOf(step)?.Organisation
             ?? Run.Routing.HandledAt(step.Who, State.Tokens[item.Token]);
-        return PaperRights.IsOfficer(State, Facts.Organisations, officer, handler ?? State.Organisation, Today);
+        return PaperEntryRights.IsOfficer(State, Facts.Organisations, officer, handler ?? State.Organisation, Today);
     }
 
     /// <summary>Returns who may have done the step: those who held its posts on that day, their deputies, and today's assignees.</summary>
@@ -131,7 +131,7 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
     /// <summary>Records the objection, and notifies whoever entered the steps, has the case now, or may reopen it.</summary>
     internal Decision RecordObjection(ObjectToPaperEntry objection)
     {
-        var steps = PaperRights.StepsOf(State, By.Person ?? default).OrderBy(visit => visit.Value.Number).ToArray();
+        var steps = PaperEntryRights.StepsOf(State, By.Person ?? default).OrderBy(visit => visit.Value.Number).ToArray();
         RefuseUnless(steps.Length > 0, Refusal.NotAllowed);
         RequireReason(objection.Reason);
         var reason = objection.Reason!.Trim();

@@ -49,7 +49,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         var initial = InitialValues(run, step, item);
         var form = FormFields.Over(initial, typed);
         var offer = run.Offers.Offer(item, form, step);
-        var outcomes = offer.Outcomes.Select(offered => offered.Outcome).Where(PaperRights.Allows).ToArray();
+        var outcomes = offer.Outcomes.Select(offered => offered.Outcome).Where(PaperEntryRights.Allows).ToArray();
         if (outcomes.Length == 0 && !step.IsComputed)
             return null;
         var authors = run.PaperEntries.AuthorsOf(item, run.EventDateOf(step, form));
@@ -105,7 +105,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
             return null;
         return Refusal.ForField(
             Confirmations.SecondPerson,
-            PaperRights.NotFromPaper.Code,
+            PaperEntryRights.NotFromPaper.Code,
             new(
                 "Người này có tài khoản nên sẽ xác nhận trong hệ thống. Đề nghị đổi bước cuối thành bước này, rồi nhập tiếp sau khi có xác nhận.",
                 "This person has an account, and will confirm in the system. Make this the last step, and enter the rest after they have confirmed."

@@ -75,7 +75,7 @@ internal sealed class CaseWalk
 
     /// <summary>The forks on the path that enclose other tokens than those which the case has in their branches.</summary>
     /// <param name="forkOf">the node of this version that stands for the fork of a scope</param>
-    public IEnumerable<string> RegroupedForks(Func<Scope, string> forkOf)
+    public IEnumerable<string> RegroupedForks(Func<BranchScope, string> forkOf)
     {
         var tokens = run.State.Tokens.Values.Where(token => token.Host is null).ToArray();
         var scopes = run.State.Scopes.Values.ToLookup(forkOf);

@@ -164,7 +164,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     private Text? ChangeTree(TreeEffect effect, CheckedOn day)
     {
         var isInFuture = day == CheckedOn.ItsFirstDay && effect.From > Today;
-        var tree = new TreeLook(
+        var tree = new TreeContext(
             Facts.Organisations,
             isInFuture ? effect.From : Today,
             isInFuture ? Instant.StartOf(effect.From) : Now,

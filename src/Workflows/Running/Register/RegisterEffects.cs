@@ -455,7 +455,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         let person = leaving.Of ?? Concerned
         where !effects.Any(other => other is PostEnded { Everywhere: true } && (other.Of ?? Concerned) == person)
         let ending = new PostEnded(leaving.From, Everywhere: true) { Of = person, Organisation = State.Organisation }
-        let change = ending.Change(TreeLook.Create(Facts.Organisations, Now))
+        let change = ending.Change(TreeContext.Create(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 
@@ -466,7 +466,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         where person is not null
         from organisation in LeftBehind(person.GetValueOrDefault(), move)
         let ending = new PostEnded(move.From) { Of = person, Organisation = organisation }
-        let change = ending.Change(TreeLook.Create(Facts.Organisations, Now))
+        let change = ending.Change(TreeContext.Create(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 

@@ -20,26 +20,26 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         Run.Involvement.ReassignFromInvolved();
         var previous = State.Circle.Values.ToImmutableArray();
         var rows = State.IsClosed ? OnceClosed(previous) : WhileOpen(previous);
-        ImmutableArray<Knower> changed =
+        ImmutableArray<AccessGrant> changed =
         [
             .. rows.Where(row => !previous.Contains(row))
                 .Select(row => row.Id == 0 ? row with { Id = Run.NextId(), By = By.Name } : row),
         ];
         ImmutableArray<int> removed =
         [
-            .. previous.Where(row => rows.All(knower => knower.Id != row.Id)).Select(row => row.Id),
+            .. previous.Where(row => rows.All(grant => grant.Id != row.Id)).Select(row => row.Id),
         ];
         if (!changed.IsEmpty || !removed.IsEmpty)
-            Emit(new CircleChanged(changed, removed));
+            Emit(new AccessListChanged(changed, removed));
     }
 
     /// <summary>
     /// Returns the circle of an open case: the people with open work, those admitted for a time, and recent actors. New rows have no id yet.
     /// </summary>
-    private ImmutableArray<Knower> WhileOpen(ImmutableArray<Knower> previous)
+    private ImmutableArray<AccessGrant> WhileOpen(ImmutableArray<AccessGrant> previous)
     {
         var excluded = Run.Involvement.Excluded;
-        var rows = ImmutableArray.CreateBuilder<Knower>();
+        var rows = ImmutableArray.CreateBuilder<AccessGrant>();
         // a case that waits for a day or for a repair stays with the people who had it last
         var needed = State.WorkItems.IsEmpty
             ? previous.Where(row => row is { Until: null, Person: not null })
@@ -54,7 +54,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 row is { Until: not null, Person: { } person }
                 && row.KnowsAt(Now)
                 && !excluded.Contains(person)
-                && rows.All(knower => knower.Id != row.Id)
+                && rows.All(grant => grant.Id != row.Id)
             )
         );
         foreach (var (person, actedAt) in RecentActors())
@@ -68,7 +68,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                     By.Name,
                     By.Role ?? "",
                     By.Organisation ?? State.Organisation,
-                    Knower.Handles,
+                    AccessGrant.Handles,
                     null
                 );
             if (row is not null)
@@ -97,13 +97,13 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     /// Returns the circle of a closed case. Its last members may read it for a while. After that, the inspection
     /// commission of the deciding body may.
     /// </summary>
-    private ImmutableArray<Knower> OnceClosed(ImmutableArray<Knower> previous)
+    private ImmutableArray<AccessGrant> OnceClosed(ImmutableArray<AccessGrant> previous)
     {
-        if (previous.Any(row => row.As == Knower.Inspects))
+        if (previous.Any(row => row.As == AccessGrant.Inspects))
             return previous;
         var excluded = Run.Involvement.Excluded;
         var end = Definition.Circle?.AfterClose is { } rule ? EndOf(rule) : Now + GracePeriod;
-        ImmutableArray<Knower> people =
+        ImmutableArray<AccessGrant> people =
         [
             .. excluded.Select(ExclusionOf).Select(row => previous.FirstOrDefault(row.IsSameAs) ?? row),
             .. previous
@@ -111,10 +111,10 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 .Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
         ];
         if (IsPersonnel)
-            return [.. people, .. previous.Where(row => row.As == Knower.Keeps)];
+            return [.. people, .. previous.Where(row => row.As == AccessGrant.Keeps)];
         var lastMeeting = State.Visits.Values.Where(visit => visit.Body is not null).MaxBy(visit => visit.Number);
         var commission = CommissionOf(lastMeeting?.Body?.Organisation ?? State.Organisation);
-        return [.. people, new Knower(0, null, "", Roles.InspectionOfficer, commission, Knower.Inspects, null, end)];
+        return [.. people, new AccessGrant(0, null, "", Roles.InspectionOfficer, commission, AccessGrant.Inspects, null, end)];
     }
 
     /// <summary>The first moment after the time that a rule gives from today.</summary>
@@ -125,7 +125,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 .AddDays(1)
         );
 
-    internal Knower CreateGrant(
+    internal AccessGrant CreateGrant(
         PersonId person,
         string name,
         string role,
@@ -135,17 +135,17 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     ) => new(0, person, name, role, organisation, @as, step, Now);
 
     /// <summary>Creates the row that excludes an involved person by name, so that no future post gives that person access.</summary>
-    private Knower ExclusionOf(PersonId person) =>
+    private AccessGrant ExclusionOf(PersonId person) =>
         CreateGrant(
             person,
             person == Concerned ? State.Subject.Name : Run.Names.NameOf(person),
             "",
             State.Organisation,
-            Knower.Involved,
+            AccessGrant.Involved,
             null
         );
 
-    private IEnumerable<Knower> PeopleWithWork()
+    private IEnumerable<AccessGrant> PeopleWithWork()
     {
         // a person whom the case names works for the inspection commission that named that person
         var commission = IsPersonnel ? OrganisationBoards().First() : CommissionOf(State.Organisation);
@@ -160,7 +160,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                     Run.Names.NameOf(delegator),
                     Roles.PostOf(colleague.Role),
                     colleague.Organisation,
-                    Knower.Handles,
+                    AccessGrant.Handles,
                     item.Step
                 );
             if (item.Pending is { } sheet)
@@ -175,11 +175,11 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
             foreach (var person in PeopleAt(path))
                 yield return Named(person, path.Split('.')[^1]);
 
-            Knower Handling(Assignee assignee, OrganisationId organisation) =>
-                CreateGrant(assignee.Person, assignee.Name, assignee.Role, organisation, Knower.Handles, item.Step);
+            AccessGrant Handling(Assignee assignee, OrganisationId organisation) =>
+                CreateGrant(assignee.Person, assignee.Name, assignee.Role, organisation, AccessGrant.Handles, item.Step);
 
-            Knower Named(PersonId person, string role) =>
-                CreateGrant(person, Run.Names.NameOf(person), role, commission, Knower.Named, item.Step);
+            AccessGrant Named(PersonId person, string role) =>
+                CreateGrant(person, Run.Names.NameOf(person), role, commission, AccessGrant.Named, item.Step);
         }
     }
 
@@ -215,12 +215,12 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 )
             );
 
-    private bool HoldsPostOf(PersonId person, Knower row) =>
+    private bool HoldsPostOf(PersonId person, AccessGrant row) =>
         Facts
             .Organisations.PostsOf(person, Today)
             .Where(post => post.Organisation == row.Organisation)
             .Any(post =>
-                row.As == Knower.Keeps ? Roles.IsOfBoard(post.Role) : Facts.Organisations.Roles.IsInspection(post.Role)
+                row.As == AccessGrant.Keeps ? Roles.IsOfBoard(post.Role) : Facts.Organisations.Roles.IsInspection(post.Role)
             );
 
     private OrganisationId CommissionOf(OrganisationId organisation) =>
@@ -255,9 +255,9 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     internal bool IsReview => State.Class.IsNeedToKnow() && !IsPersonnel;
 
     /// <summary>The rows that give the organisation boards (personnel departments) access to a personnel case.</summary>
-    private IEnumerable<Knower> BoardRows() =>
+    private IEnumerable<AccessGrant> BoardRows() =>
         from board in IsPersonnel ? OrganisationBoards() : []
-        let row = new Knower(0, null, "", Roles.OrganisationOfficer, board, Knower.Keeps, null, Now)
+        let row = new AccessGrant(0, null, "", Roles.OrganisationOfficer, board, AccessGrant.Keeps, null, Now)
         select State.Circle!.Values.FirstOrDefault(row.IsSameAs) ?? row;
 
     /// <summary>The proposer and the decider; without a row of the competence table, the grassroots committee.</summary>

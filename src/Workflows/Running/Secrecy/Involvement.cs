@@ -31,12 +31,12 @@ internal sealed class Involvement(Run run) : RunPart(run)
         if (Remarks.TooLong(ask.Reason) is { } tooLong)
             return Decision.Refuse(tooLong);
         var before = State
-            .Circle!.Values.Where(row => row.As == Knower.Asked && row.Person == By.Person)
+            .Circle!.Values.Where(row => row.As == AccessGrant.Asked && row.Person == By.Person)
             .Select(row => row.Id);
         Emit(
-            new CircleChanged(
+            new AccessListChanged(
                 [
-                    Run.Access.CreateGrant(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
+                    Run.Access.CreateGrant(post!.Person, post.Name, post.Role, post.Organisation, AccessGrant.Asked, null) with
                     {
                         Id = Run.NextId(),
                         Until = Run.Access.EndOf(HeadAccessRule),

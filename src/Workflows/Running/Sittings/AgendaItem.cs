@@ -18,7 +18,7 @@ public sealed record AgendaItem(CaseId Case, int WorkItem, string Number, Text M
     /// <summary>Why it was added after the invitation.</summary>
     public string? LateReason { get; init; }
 
-    /// <summary>What was typed for it: its <see cref="ItemWays"/> and its counts.</summary>
+    /// <summary>What was typed for it: its <see cref="ItemTreatments"/> and its counts.</summary>
     public JsonElement? Entry { get; init; }
 
     public ItemResult? Result { get; init; }
@@ -37,7 +37,7 @@ public sealed record AgendaItem(CaseId Case, int WorkItem, string Number, Text M
 }
 
 /// <summary>How a sitting deals with an item.</summary>
-public static class ItemWays
+public static class ItemTreatments
 {
     /// <summary>The field of an entry that says how the item is dealt with.</summary>
     public const string Field = "way";

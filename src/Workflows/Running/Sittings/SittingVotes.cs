@@ -54,22 +54,22 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             Refusal.AlreadyDone
         );
         RefuseUnless(SeatOfVote(item) == call.Seat, OtherBody);
-        var treatment = Value.TextAt(done.Data, ItemWays.Field) ?? ItemWays.Own;
-        if (treatment == ItemWays.PutOff)
+        var treatment = Value.TextAt(done.Data, ItemTreatments.Field) ?? ItemTreatments.Own;
+        if (treatment == ItemTreatments.PutOff)
             return PutOffAtSitting(item, done.Data, call);
-        RefuseUnless(treatment is ItemWays.Own or ItemWays.Block, Refusal.UnknownOutcome);
+        RefuseUnless(treatment is ItemTreatments.Own or ItemTreatments.Block, Refusal.UnknownOutcome);
         RefuseUnless(
-            treatment == ItemWays.Own || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard),
+            treatment == ItemTreatments.Own || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard),
             NotInBlock
         );
 
         var form = Run.Offers.DefaultValues(step);
-        if (treatment == ItemWays.Own)
+        if (treatment == ItemTreatments.Own)
             Offers.Overlay(form, done.Data, step);
         var sheet = new AgendaItemForm(new StepContext(Run, step, item) { Typed = call.Form }, call.Link.Item);
         var errors = new Errors([]);
         sheet.FillHead(form, errors);
-        sheet.FillCounts(form, withoutObjection: treatment == ItemWays.Block, errors);
+        sheet.FillCounts(form, withoutObjection: treatment == ItemTreatments.Block, errors);
         RefuseOn(errors);
 
         var how = item.Assignees.FirstOrDefault(assignee => assignee.Person == By.Person)?.How ?? AsSitting;

@@ -146,7 +146,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     }
 
     /// <summary>Being asked opens the case to a member, so the person concerned is not asked and counts as absent.</summary>
-    private IEnumerable<CountedMember> MembersToAsk(HumanStep step) =>
+    private IEnumerable<VoteBaseMember> MembersToAsk(HumanStep step) =>
         Run.Bodies.BaseOf(step.Voters!, Today, Attendance.Unknown).Counted.Where(member => member.Member != Concerned);
 
     /// <summary>

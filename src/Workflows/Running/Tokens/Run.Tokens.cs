@@ -77,7 +77,7 @@ internal sealed partial class Run
             Park(token, $"Nhánh “{unconnected}” của “{definition[token.Node].Label.Vi}” chưa được nối tới bước nào.");
             return;
         }
-        var scope = new Scope(NextId(), token.Scope, token.Node);
+        var scope = new BranchScope(NextId(), token.Scope, token.Node);
         Emit(new ScopeOpened(scope));
         foreach (var line in ports.SelectMany(port => definition.Map.From(token.Node, port)))
             Place(line.To, scope.Id, from, via: token.Node, host: token.Host);

@@ -179,7 +179,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     }
 
     /// <summary>Adds an error for each check that does not hold, unless it only warns.</summary>
-    internal static void Apply(IEnumerable<Check> checks, IValues values, Errors errors)
+    internal static void Apply(IEnumerable<OutcomeCheck> checks, IValues values, Errors errors)
     {
         foreach (var check in checks.Where(check => !check.Warns && !check.Applied.Holds(values)))
         {
@@ -194,7 +194,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     private static bool GoesOn(Outcome outcome) =>
         outcome is { Unfinished: false, ReturnsTo.IsEmpty: true, CommentRequired: false };
 
-    private static IEnumerable<string> FieldsReadBy(Check check, HumanStep step)
+    private static IEnumerable<string> FieldsReadBy(OutcomeCheck check, HumanStep step)
     {
         var ofStep = $"{step.Id}.";
         return check

@@ -72,7 +72,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         where !check.Applied.Holds(Values(step, form, step.Outcomes.FirstOrDefault()?.Id))
         select field.Id;
 
-    private static IEnumerable<Check> ChecksOfMainOutcome(HumanStep step) =>
+    private static IEnumerable<OutcomeCheck> ChecksOfMainOutcome(HumanStep step) =>
         step.Checks.Where(check =>
             !check.Warns
             && (check.Outcomes.IsEmpty || step.Outcomes is [var first, ..] && check.Outcomes.Contains(first.Id))

@@ -99,10 +99,10 @@ internal sealed class FormScores(Run run) : RunPart(run)
     private ScoreSheet SheetToStore(HumanStep step, Scores scores, JsonElement data) =>
         new(scores, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForAnybody);
 
-    private Text ReasonForAnybody(Gate gate) =>
+    private Text ReasonForAnybody(GradeRestriction gate) =>
         SanctionWords.DependsOnSanction(gate.Unless, Definition) ? SanctionWords.NeutralReason : gate.Words;
 
-    private Text ReasonForActor(Gate gate)
+    private Text ReasonForActor(GradeRestriction gate)
     {
         var mayKnow = By.Person is { } actor && SanctionWords.AreVisibleTo(actor, State, Facts.Organisations, Today);
         return mayKnow || Facts.AreSimulated ? gate.Words : ReasonForAnybody(gate);

@@ -79,7 +79,7 @@ internal sealed class DeadEnds(Walk walk)
             return null;
         var causes = Definition.Expand(branches.SelectMany(branch => Definition.ReadBy(branch)));
         var readsRules = branches
-            .SelectMany(branch => branch.AllUses.OfType<LookUse>())
+            .SelectMany(branch => branch.AllUses.OfType<ReferenceUse>())
             .SelectMany(use => use.References)
             .Any(path => path.IsRule);
         if (readsRules || !causes.All(path => CanNoLongerChange(path, ahead)))

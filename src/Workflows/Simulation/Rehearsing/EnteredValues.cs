@@ -43,5 +43,5 @@ internal static class EnteredValues
 
     /// <summary>The paths that a node reads when a case arrives.</summary>
     public static ImmutableArray<Reference> ReadBy(this Definition definition, Node node) =>
-        definition.Expand(node.AllUses.OfType<LookUse>().SelectMany(use => use.References));
+        definition.Expand(node.AllUses.OfType<ReferenceUse>().SelectMany(use => use.References));
 }

@@ -21,12 +21,12 @@ public sealed record MoveRehearsal(
     /// <exception cref="MissingPeopleException">The place lacks a person whom the rehearsal needs.</exception>
     public Rehearsal? Run(
         ScenarioGiven given,
-        ScenarioGround ground,
+        ScenarioSetting setting,
         IEnumerable<Definition> definitions,
         CancellationToken cancel
     )
     {
-        if (Rehearsal.Open(From, given, ground with { Earlier = From }, definitions, cancel) is not { } opened)
+        if (Rehearsal.Open(From, given, setting with { Earlier = From }, definitions, cancel) is not { } opened)
             return null;
         var waiting = new Explorer(From, cancel).From(opened).FirstOrDefault(IsAtStep);
         if (waiting?.Then(new() { Do = "migrate", Mapping = Mapping }) is not { Failure: null } moved)

@@ -75,8 +75,8 @@ public sealed class Rehearsal
     }
 
     /// <summary>Every outcome and branch of a workflow, as "step:port".</summary>
-    public static IEnumerable<string> OutcomesOf(Definition drawing) =>
-        from node in drawing.Nodes.Values
+    public static IEnumerable<string> OutcomesOf(Definition workflow) =>
+        from node in workflow.Nodes.Values
         where node is HumanStep or FlowDecision or FlowSwitch
         from port in node.Ports
         where port != HumanStep.Overdue
@@ -87,11 +87,11 @@ public sealed class Rehearsal
     {
         return NodeSources.AreSame(version, next) && Routes(version).SetEquals(Routes(next));
 
-        static HashSet<string> Routes(Definition drawing) =>
+        static HashSet<string> Routes(Definition workflow) =>
             [
-                .. drawing.Lines.Select(line => line.ToString()),
-                .. drawing.Terms.Select(term => $"{term.Key} = {term.Value.ToJson()}"),
-                .. drawing.Interrupts.Select(interrupt => $"{interrupt.Id} > {interrupt.GoTo}"),
+                .. workflow.Lines.Select(line => line.ToString()),
+                .. workflow.Terms.Select(term => $"{term.Key} = {term.Value.ToJson()}"),
+                .. workflow.Interrupts.Select(interrupt => $"{interrupt.Id} > {interrupt.GoTo}"),
             ];
     }
 
@@ -99,38 +99,38 @@ public sealed class Rehearsal
     /// <param name="definitions">all procedures, with the workflow in place of its version in force</param>
     /// <exception cref="MissingPeopleException">The place lacks a person whom the rehearsal needs.</exception>
     public static Rehearsal? Run(
-        Definition drawing,
+        Definition workflow,
         ScenarioGiven given,
-        ScenarioGround ground,
+        ScenarioSetting setting,
         IEnumerable<Definition> definitions,
         CancellationToken cancel
-    ) => Towards([], drawing, given, ground, definitions, cancel);
+    ) => Towards([], workflow, given, setting, definitions, cancel);
 
     /// <summary>Like <see cref="Run"/>, but first chooses outcomes and values that lead to these nodes.</summary>
     public static Rehearsal? Towards(
         IEnumerable<string> targets,
-        Definition drawing,
+        Definition workflow,
         ScenarioGiven given,
-        ScenarioGround ground,
+        ScenarioSetting setting,
         IEnumerable<Definition> definitions,
         CancellationToken cancel
     ) =>
-        Open(drawing, given, ground, definitions, cancel) is { } opened
+        Open(workflow, given, setting, definitions, cancel) is { } opened
             ? new(opened, (_, finding) => finding, cancel, targets)
             : null;
 
     internal static Walk? Open(
-        Definition drawing,
+        Definition workflow,
         ScenarioGiven given,
-        ScenarioGround ground,
+        ScenarioSetting setting,
         IEnumerable<Definition> definitions,
         CancellationToken cancel
     )
     {
         var variant = new ScenarioCase("", given, []);
-        var scenario = new Scenario(0, "", drawing.Id, [variant]);
-        var empty = new Walk(ScenarioRun.Run(scenario, variant, ground, definitions, checksReplay: false, cancel), []);
-        return drawing
+        var scenario = new Scenario(0, "", workflow.Id, [variant]);
+        var empty = new Walk(ScenarioRun.Run(scenario, variant, setting, definitions, checksReplay: false, cancel), []);
+        return workflow
             .Start.Who.Where(who => who.Role is not null)
             .Select(who => $"{who.Role}@{who.Of}")
             .Prepend(null)

@@ -34,19 +34,19 @@ public static class RehearsalPlaces
 
     /// <summary>The subjects to try in a real cell, until a case opens.</summary>
     public static IEnumerable<ScenarioSubject> Subjects(
-        Definition drawing,
+        Definition workflow,
         OrganisationDirectory tree,
         OrganisationId cell,
         IEnumerable<MemberRecord> members,
         DateOnly today
     )
     {
-        if (drawing.SubjectKind != Subject.Member)
-            return OtherThanMembers(drawing, tree, cell, today);
+        if (workflow.SubjectKind != Subject.Member)
+            return OtherThanMembers(workflow, tree, cell, today);
         var holders = tree.AllPosts.Select(post => post.Person).ToHashSet();
         return members
             .Where(member => member.IsMember && member.Cell == cell)
-            .OrderByDescending(member => drawing.Start.For.Contains(member.State))
+            .OrderByDescending(member => workflow.Start.For.Contains(member.State))
             .ThenByDescending(member => member.State == MemberStates.Official)
             .ThenBy(member => holders.Contains(member.Id))
             .ThenBy(member => member.Id.Value)
@@ -56,26 +56,26 @@ public static class RehearsalPlaces
 
     /// <summary>The same in the built-in scene, for an office that has nobody to whom the procedure applies.</summary>
     public static IEnumerable<ScenarioSubject> SampleSubjects(
-        Definition drawing,
+        Definition workflow,
         SimulationTables tables,
         DateOnly today
     ) =>
-        drawing.SubjectKind == Subject.Member
+        workflow.SubjectKind == Subject.Member
             ? [new(Official: 5), new(JoinDate: today.AddMonths(-11))]
-            : OtherThanMembers(drawing, SceneTree.Build(new(), tables).Organisations, SceneTree.Cell, today);
+            : OtherThanMembers(workflow, SceneTree.Build(new(), tables).Organisations, SceneTree.Cell, today);
 
     private static IEnumerable<ScenarioSubject> OtherThanMembers(
-        Definition drawing,
+        Definition workflow,
         OrganisationDirectory tree,
         OrganisationId cell,
         DateOnly today
     )
     {
-        if (drawing.SubjectKind != Subject.OrganisationKind)
+        if (workflow.SubjectKind != Subject.OrganisationKind)
             return [new()];
         return tree.AncestorsAt(cell, today)
             .Prepend(cell)
-            .Where(unit => drawing.Start.For.IsEmpty || drawing.Start.For.Contains(tree.TypeAt(unit, today)))
+            .Where(unit => workflow.Start.For.IsEmpty || workflow.Start.For.Contains(tree.TypeAt(unit, today)))
             .Select(unit => new ScenarioSubject(Organisation: unit == cell ? null : $"organisation-{unit.Value}"));
     }
 }

@@ -151,7 +151,7 @@ internal sealed class SteeringAnswers(Definition definition)
 
     private static IEnumerable<Condition> ConditionsOf(Node node)
     {
-        var ofKind = node.AllUses.OfType<LookUse>().Select(use => use.Asks);
+        var ofKind = node.AllUses.OfType<ReferenceUse>().Select(use => use.Asks);
         var ofOutcomes = (node as HumanStep)?.Outcomes.Select(outcome => outcome.When) ?? [];
         return ofKind.Concat(ofOutcomes).Concat(node.MailsTo.Select(who => who.When)).OfType<Condition>();
     }

@@ -168,7 +168,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             .. Use.Rule<DurationRule>("deadline", AnswerWithin),
             .. Use.Rule<DurationRule>("extension", Extension),
             .. Use.Rule<ThresholdRule>("minimum", Minimum),
-            .. Use.Rule<LadderRule>("ladder", Asked.Ladder),
+            .. Use.Rule<ReminderScheduleRule>("ladder", Asked.Ladder),
             .. Opened.Opens.SelectMany(opens =>
                 Use.Place("under", opens.Under).Concat(Use.Value("for.rows", (opens.For as RowsAt)?.Path))
             ),

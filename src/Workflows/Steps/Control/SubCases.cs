@@ -280,7 +280,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Term("until", Opened.Until),
             .. Opened.Waits is Campaign.All or Campaign.None ? [] : Use.Rule<ThresholdRule>("waits", Opened.Waits),
             .. Opened.Milestones.SelectMany(milestone =>
-                Use.Rule<LadderRule>($"milestones[{milestone.Id}].ladder", milestone.Ladder)
+                Use.Rule<ReminderScheduleRule>($"milestones[{milestone.Id}].ladder", milestone.Ladder)
             ),
             .. Opened.Results.SelectMany(result =>
                 Use.Rule<CapRule>($"results[{result.Id}].most.rule", result.Most?.Rule)

@@ -25,7 +25,7 @@ internal sealed class ScoreSheet(
     Scores settings,
     Func<string, RuleValue> rule,
     IValues values,
-    Func<Gate, Text> reasonOf
+    Func<GradeRestriction, Text> reasonOf
 )
 {
     private readonly CriteriaRule criteria = rule(settings.Criteria).Criteria;
@@ -126,7 +126,7 @@ internal sealed class ScoreSheet(
     public static ImmutableSortedDictionary<string, Text> ByGates(
         GatesRule rule,
         IValues values,
-        Func<Gate, Text> reasonOf
+        Func<GradeRestriction, Text> reasonOf
     ) =>
         rule
             .Gates.Where(gate => !gate.Unless.Holds(values))

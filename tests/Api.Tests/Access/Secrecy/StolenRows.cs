@@ -38,9 +38,9 @@ internal sealed class StolenRows
     /// <summary>The tables with a row that names the person, by number or by name, beside one of the words.</summary>
     public IEnumerable<string> Tying(MemberRecord person, params IEnumerable<string> words)
     {
-        var name = Folded.Fold(person.Name);
+        var name = TextFolding.Fold(person.Name);
         var inJson = new Regex($@"[:,\[]{person.Id}[,}}\]]");
-        var folded = words.Select(Folded.Fold).ToArray();
+        var folded = words.Select(TextFolding.Fold).ToArray();
         return rows.Where(row => row.People.Contains(person.Id.Value) || Has(row, name) || inJson.IsMatch(row.Text))
             .Where(row => folded.Any(word => Has(row, word)))
             .Select(row => row.Table)
@@ -63,6 +63,6 @@ internal sealed class StolenRows
                 texts.Add(Convert.ToString(row.Value(column, type), CultureInfo.InvariantCulture)!);
         }
         var readable = texts.Where(text => !text.Contains(DataCipher.TextMark, StringComparison.Ordinal));
-        return new(table.Name, [.. people], Folded.Fold(string.Join(' ', readable)));
+        return new(table.Name, [.. people], TextFolding.Fold(string.Join(' ', readable)));
     }
 }

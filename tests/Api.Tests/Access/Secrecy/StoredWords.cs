@@ -16,7 +16,7 @@ internal static class StoredWords
     /// <summary>Every column of every table that holds the words, spelled or folded as search does, in packed texts too.</summary>
     public static async Task<HashSet<string>> ColumnsWithAsync(this IDatabase database, string words)
     {
-        var folded = Folded.Fold(words);
+        var folded = TextFolding.Fold(words);
         var found = new HashSet<string>();
         await using var db = database.Open();
         foreach (var table in db.Model.GetEntityTypes().Select(BackupTable.From).Concat(OutsideTheModel))
@@ -30,7 +30,7 @@ internal static class StoredWords
             var texts = await database.ListAsync(read.With(), row =>
                 type == Column.Str ? row.Text(0) : Unpacked(row.Bytes(0))
             );
-            if (texts.Any(text => Folded.Fold(text).Contains(folded, StringComparison.Ordinal)))
+            if (texts.Any(text => TextFolding.Fold(text).Contains(folded, StringComparison.Ordinal)))
                 found.Add($"{table.Name}.{column.Trim('"')}");
         }
         return found;

@@ -29,7 +29,7 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
         {
             Host = await TimersHost.StartAsync(Monday);
             var allOff = GroupSwitches.AllOn with { Usual = UnitSwitch.Off };
-            var board = Switchboard.Untouched.With(Topic.Find("tasks"), allOff);
+            var board = RolloutSwitches.Untouched.With(Topic.Find("tasks"), allOff);
             await Host.Get<IDatabase>().WriteAsync([board.Storing(), ReferenceDataCache.Invalidating()]);
             await Host.Get<ReferenceDataCache>().RefreshAsync(default);
         }

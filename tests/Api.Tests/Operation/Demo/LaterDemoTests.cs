@@ -57,7 +57,7 @@ public sealed class LaterDemoTests(LaterDemoHost host) : IClassFixture<LaterDemo
     public async Task Each_open_story_waits_at_its_planned_step()
     {
         var cases = host.Get<OpenCaseStore>();
-        foreach (var story in DemoStory.All.Where(story => story.WaitingStep is not null))
+        foreach (var story in DemoScenario.All.Where(story => story.WaitingStep is not null))
         {
             var running = await cases.RunningAtAsync(story.Procedure, story.Organisation);
             var states = await cases.StatesAsync(running, default);

@@ -146,6 +146,6 @@ public sealed class AssumptionTests(AHost host) : IClassFixture<AHost>, IAsyncLi
                 .Select(value => value.Text("id")),
         ];
 
-    private async Task<Check> CheckAsync() =>
+    private async Task<HealthFinding> CheckAsync() =>
         (await host.Get<Doctor>().CheckAsync()).Single(check => check.Id == AssumptionChecks.Id);
 }

@@ -110,7 +110,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
 
         var current = host.Get<ReferenceDataCache>().Current;
         var opened = await host.CasesAsync("thematic-meeting");
-        var units = opened.Select(row => Switchboard.UnitOf(row.Organisation, current.Directory, host.Clock.Today));
+        var units = opened.Select(row => RolloutSwitches.UnitOf(row.Organisation, current.Directory, host.Clock.Today));
         units.Distinct().ShouldBe([Commune, pilot], ignoreOrder: true);
         current.InUse.UnitsWithout("thematic-meeting", host.Clock.Today).ShouldBeEmpty();
     }

@@ -265,7 +265,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
             .Factory.Services.GetRequiredService<ScopeFinder>()
             .FindAsync(CampaignOf(procedure), launch, DemoProvince.Province, Reference);
         return await scope
-            .Select(subject => Switchboard.UnitOf(subject.Organisation, Reference.Directory, Today).Value)
+            .Select(subject => RolloutSwitches.UnitOf(subject.Organisation, Reference.Directory, Today).Value)
             .Distinct()
             .ToArrayAsync();
     }

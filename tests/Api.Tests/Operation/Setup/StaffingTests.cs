@@ -43,7 +43,7 @@ public sealed class StaffingTests : IAsyncLifetime
         await administrator.SendAsync(
             ($"name-{Province}-committee-secretary", NameOf(30)),
             ($"email-{Province}-committee-secretary", "bithu@example.org"),
-            ($"name-{Province}-inspection-head", Folded.Fold(NameOf(31))),
+            ($"name-{Province}-inspection-head", TextFolding.Fold(NameOf(31))),
             ("from", "5/10/2025")
         );
         var provincialSecretary = await EnterAsync(administrator, 30);
@@ -148,7 +148,7 @@ public sealed class StaffingTests : IAsyncLifetime
             .ShouldBe(["201: 1", "202: 2"]);
     }
 
-    private async Task<Check[]> MailChecksAsync() =>
+    private async Task<HealthFinding[]> MailChecksAsync() =>
         [.. (await Get<Doctor>().CheckAsync()).Where(check => check.Id is "mail" or "addresses")];
 
     private async Task ApproveAsync(Screen approver)

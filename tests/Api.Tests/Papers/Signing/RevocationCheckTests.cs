@@ -72,5 +72,5 @@ public sealed class RevocationCheckTests : IDisposable
         (await new RevocationChecks(roots, time).RunAsync()).Single().Urgency.ShouldBe(Urgency.Now);
     }
 
-    private async Task<Check> CheckAsync() => (await checks.RunAsync()).Single();
+    private async Task<HealthFinding> CheckAsync() => (await checks.RunAsync()).Single();
 }

@@ -239,7 +239,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         page.Texts(".errors").ShouldNotBeEmpty();
         page.Values("#q").ShouldBe([name]);
 
-        await page.PostAsync("search", ("q", Folded.Fold(name)), ("kind", "brief"), ("day", "29/12/2025"));
+        await page.PostAsync("search", ("q", TextFolding.Fold(name)), ("kind", "brief"), ("day", "29/12/2025"));
 
         page.Texts("tbody tr").ShouldHaveSingleItem().ShouldMatch($"29/12/2025.*{name}.*Bản tin tuần");
     }

@@ -26,7 +26,7 @@ public sealed class SearchTextTests
         text => text.ToUpperInvariant(),
         text => text.Normalize(NormalizationForm.FormD),
         text => text.Replace(" ", " \t ", StringComparison.Ordinal),
-        Folded.Fold
+        TextFolding.Fold
     );
 
     [Theory]
@@ -73,8 +73,8 @@ public sealed class SearchTextTests
             sample =>
             {
                 var text = SearchText.Parse(sample.Typed, Today);
-                (text.Paper?.Serial, Folded.Fold(text.Paper?.Series)).ShouldBe((sample.Serial, "qd/du"));
-                Folded.Fold(text.Words).ShouldBe(Folded.Fold(sample.Words));
+                (text.Paper?.Serial, TextFolding.Fold(text.Paper?.Series)).ShouldBe((sample.Serial, "qd/du"));
+                TextFolding.Fold(text.Words).ShouldBe(TextFolding.Fold(sample.Words));
             }
         );
 
@@ -92,7 +92,7 @@ public sealed class SearchTextTests
                 var text = SearchText.Parse(sample.Typed, sample.Today);
                 text.When.ShouldNotBeNull().Start.Month.ShouldBe(sample.Month);
                 text.When.Start.ShouldBeInRange(sample.Today.AddYears(-1).AddDays(1), sample.Today);
-                Folded.Fold(text.Words).ShouldBe(Folded.Fold(sample.Words));
+                TextFolding.Fold(text.Words).ShouldBe(TextFolding.Fold(sample.Words));
             }
         );
 

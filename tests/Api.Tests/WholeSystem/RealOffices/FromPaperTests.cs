@@ -57,7 +57,7 @@ public sealed class FromPaperTests(WalkedRealOffice office) : IClassFixture<Walk
         await (await SecretaryTypesAsync(until: "application")).RecordAsync();
 
         var page = await tasks.OpenAsync(OfficeTasks.Secretary, $"/cases/{id}/from-paper");
-        Screen.Words(page.Main).ShouldContain(PaperRights.NotYours.Sentence.Vi);
+        Screen.Words(page.Main).ShouldContain(PaperEntryRights.NotYours.Sentence.Vi);
     }
 
     [Fact]

@@ -241,7 +241,7 @@ public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<Wal
         (await tasks.OpenAsync(OfficeTasks.Secretary, meeting.Address)).Find(".waiting-votes").ShouldBeNull();
         var tree = office.Reference.Directory;
         tree.AllPosts.ShouldAllBe(post =>
-            !PaperRights.MayBegin(found.State, definition, tree, post.Person, office.Today)
+            !PaperEntryRights.MayBegin(found.State, definition, tree, post.Person, office.Today)
         );
     }
 }

@@ -96,8 +96,8 @@ internal sealed class AwkwardWalker
         var tree = office.Reference.Directory;
         var officers = tree
             .AllPosts.Select(post => post.Person)
-            .Where(person => PaperRights.IsOfficer(found.State, tree, person, found.State.Organisation, office.Today))
-            .Where(person => PaperRights.MayBegin(found.State, found.Definition, tree, person, office.Today));
+            .Where(person => PaperEntryRights.IsOfficer(found.State, tree, person, found.State.Organisation, office.Today))
+            .Where(person => PaperEntryRights.MayBegin(found.State, found.Definition, tree, person, office.Today));
         if (officers.ToArray() is not [var officer, ..] || !await office.HasAccountAsync(officer))
             return;
         log.Step = $"{found.State.Procedure}/from paper";

@@ -75,7 +75,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
         field ??= [
             .. from scenario in scenarios
             from variant in scenario.Cases
-            let ground = ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables)
+            let ground = ScenarioSetting.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables)
             let run = ScenarioRun.Run(
                 scenario,
                 variant,

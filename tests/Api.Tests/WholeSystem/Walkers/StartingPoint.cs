@@ -52,7 +52,7 @@ internal sealed record StartingPoint(string Name, RegisterSeed Seed, Organisatio
     /// <summary>The scene in which a scenario runs.</summary>
     public static StartingPoint OfScene(string name, ScenarioGiven given, SimulationTables tables)
     {
-        var scenario = ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), tables);
+        var scenario = ScenarioSetting.Create(given.Scene ?? new(), given.Subject ?? new(), tables);
         var tree = scenario.Scene.Organisations;
         var seed = new RegisterSeed(
             [.. tree.All],

@@ -18,7 +18,7 @@ using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 using Procedures.Tests;
 
@@ -96,7 +96,7 @@ public class WalkedOffice : AHost
             en = shipped.En,
         };
         var content = JsonSerializer.SerializeToElement(value);
-        var entry = new OwnEntry(Reference.Overrides.Last + 1, OwnKinds.Rule, rule, shipped.From, null, content)
+        var entry = new OverrideEntry(Reference.Overrides.Last + 1, OverrideKinds.Rule, rule, shipped.From, null, content)
         {
             At = Get<CaseClock>().Now,
         };

@@ -52,7 +52,7 @@ public sealed class ClosingQueries(
                     procedure.Id,
                     definitions.Find(procedure.Version)!.Name.In(language)
                 ))
-                .OrderBy(procedure => Folded.Fold(procedure.Name), StringComparer.Ordinal),
+                .OrderBy(procedure => TextFolding.Fold(procedure.Name), StringComparer.Ordinal),
         ];
     }
 

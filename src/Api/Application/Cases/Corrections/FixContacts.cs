@@ -153,7 +153,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
     }
 
     private static bool IsInvolved(PersonId person, CaseState @case) =>
-        @case.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == person) == true;
+        @case.Circle?.Values.Any(row => row.As == AccessGrant.Involved && row.Person == person) == true;
 
     /// <summary>Keeps the officials who may request access. The others could not open the case.</summary>
     private async Task<List<Position>> WhoMayRequestAccessAsync(List<Position> officials, CaseState @case)

@@ -45,7 +45,7 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
             {
                 Position = listed.Item.PlaceAt(listed.Index),
             }
-            select new ItemFormView(line, ItemWays.Own)
+            select new ItemFormView(line, ItemTreatments.Own)
             {
                 Fields = CountsOf(vote, rows.GetValueOrDefault(line.Id), context),
             };

@@ -38,7 +38,7 @@ public sealed partial class PaperRequests(CaseStore cases)
         [
             .. OpenFor(paper, whole)
                 .Where(exchange => exchange.Question == shown?.Question || IsMet(exchange.Asked.Request!, issued))
-                .Select(exchange => new CloseRequest(exchange.Question.Id) { By = correct.By }),
+                .Select(exchange => new ClosePaperRequest(exchange.Question.Id) { By = correct.By }),
         ];
     }
 

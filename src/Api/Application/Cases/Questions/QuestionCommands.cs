@@ -28,7 +28,7 @@ public sealed class QuestionCommands(
         if (await questions.FindAsync(viewer, id, Language.Vietnamese) is not { } conversation)
             return Refusal.NoSuchCase;
         if (conversation.Colleagues.FirstOrDefault(offered => offered.Person == to?.Value) is not { } colleague)
-            return TalkRefusals.CannotBeAsked;
+            return ColleagueRefusals.CannotBeAsked;
         var question = Guid.CreateVersion7().ToString("N");
         var step = conversation.Work is [var first, ..] ? first.Step.Id : null;
         var ask = new AskColleague(question, new(colleague.Person), colleague.Name, text ?? "", step)
@@ -50,9 +50,9 @@ public sealed class QuestionCommands(
         if (await questions.FindAsync(viewer, id, Language.Vietnamese) is not { } conversation)
             return Refusal.NoSuchCase;
         if (conversation.Questions.FirstOrDefault(candidate => candidate.Id == question) is not { } questionView)
-            return TalkRefusals.NoSuchQuestion;
+            return ColleagueRefusals.NoSuchQuestion;
         if (questionView.State == QuestionStates.AskerGone)
-            return TalkRefusals.AskerGone;
+            return ColleagueRefusals.AskerGone;
         return await RunAsync(
             id,
             new AnswerQuestion(question, text ?? "") { By = ActorIn(conversation, viewer) },
@@ -70,7 +70,7 @@ public sealed class QuestionCommands(
         if (await questions.FindAsync(viewer, id, Language.Vietnamese) is not { } conversation)
             return Refusal.NoSuchCase;
         if (conversation.Questions.All(candidate => candidate.Id != question))
-            return TalkRefusals.NoSuchQuestion;
+            return ColleagueRefusals.NoSuchQuestion;
         return await RunAsync(id, new WithdrawQuestion(question) { By = ActorIn(conversation, viewer) }, idempotency);
     }
 

@@ -42,7 +42,7 @@ internal sealed record InboxArrangement(
     {
         var steps = new Dictionary<(string, string), string>();
         var organisations = new Dictionary<OrganisationId, string>();
-        var words = Folded.Fold(query.Q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = TextFolding.Fold(query.Q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
         var sheets = query.Sheets ? GroupBySheet(all) : [];
         var shown = sheets.SelectMany(rows => rows).Select(row => row.Sheet!.Value).ToHashSet();
@@ -111,7 +111,7 @@ internal sealed record InboxArrangement(
         {
             var organisation = OrganisationName(row.Organisation);
             var part = row.Part is null ? "" : CaseLabels.Part(row.Step, row.Part, definitionOf(row), context);
-            var text = $"{row.Search} {Folded.Fold(organisation)} {Folded.Fold(StepName(row))} {Folded.Fold(part)}";
+            var text = $"{row.Search} {TextFolding.Fold(organisation)} {TextFolding.Fold(StepName(row))} {TextFolding.Fold(part)}";
             return words.All(word => text.Contains(word, StringComparison.Ordinal));
         }
 

@@ -95,8 +95,8 @@ internal sealed class OpenWorkItem(
             MayEnterFromPaper =
                 @case.Visits.IsEmpty
                 && step.Opens
-                && PaperRights.IsOfficer(@case, context.Organisations, Viewer, @case.Organisation, context.Today)
-                && PaperRights.MayBegin(@case, definition, context.Organisations, Viewer, context.Today),
+                && PaperEntryRights.IsOfficer(@case, context.Organisations, Viewer, @case.Organisation, context.Today)
+                && PaperEntryRights.MayBegin(@case, definition, context.Organisations, Viewer, context.Today),
             FindsOutcome = offer.FindsOutcome,
             StandsAlone = step.StandsAlone && (offer.Part?.Act is null || IsCount),
             IsCount = IsCount,

@@ -112,7 +112,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             var line = SittingItemView.From(item with { Name = name }, context) with { Position = items.Count + 1 };
             if (!open.TryGetValue(line.Id, out var vote))
             {
-                items.Add(new(line.With(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemWays.NotCalled));
+                items.Add(new(line.With(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemTreatments.NotCalled));
                 continue;
             }
             var entry = typed.TryGetValue(line.Id, out var row) ? row : item.Entry;
@@ -126,8 +126,8 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             items.Add(
                 view.Way switch
                 {
-                    ItemWays.Own => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
-                    ItemWays.PutOff => view with
+                    ItemTreatments.Own => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
+                    ItemTreatments.PutOff => view with
                     {
                         Fields = FieldViews.Build(PostponementFields, FormSources.None with { Values = entry }, context),
                     },
@@ -138,16 +138,16 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         return items;
 
         // "No objection" may have been ticked before this item was added.
-        string UsualWay(OpenVote vote, bool fitsBlock) =>
+        string UsualWay(UncountedVote vote, bool fitsBlock) =>
             fitsBlock && !vote.Item.MustBeDiscussed && Value.GetValue(form, SittingFields.NoObjection).YesNo != true
-                ? ItemWays.Block
-                : ItemWays.Own;
+                ? ItemTreatments.Block
+                : ItemTreatments.Own;
     }
 
     /// <summary>Adds the vote's own form, without the fields that the sitting supplies for all items.</summary>
     private async Task<ItemFormView> WithCountsAsync(
         ItemFormView item,
-        OpenVote vote,
+        UncountedVote vote,
         JsonElement entry,
         Actor by,
         ViewContext context

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 
 namespace Procedures.Api.Application.Designing.Bundles;
@@ -15,20 +15,20 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
     {
         var stored = await referenceData.RefreshAsync(cancel);
         var current = new PendingOverrides(document.ToDefinition(), stored, clock.Today).Applied;
-        var workflow = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
+        var workflow = new WorkflowGraph(document, ReferenceDataCache.CheckFacts(current, null));
         var entries = NeededBy(workflow, current.ContextOn(clock.Today)).SelectMany(item => item.Standing);
         var office = current.Directory.NameOf(current.Directory.Root);
         var saved = (await scenarios.ListAsync(workflow.Definition.Id, cancel)).Where(file => !file.IsShipped);
         return new(
             ProcedureBundle.Format,
-            JsonElement.Parse(OwnFile.Write(OwnLayer.Empty.With(entries), office, clock.Today)),
+            JsonElement.Parse(OverrideFile.Write(OverrideSet.Empty.With(entries), office, clock.Today)),
             saved.ToDictionary(file => file.Name, file => JsonElement.Parse(file.Json))
         );
     }
 
-    private static List<OwnThing> NeededBy(Drawing workflow, OwnLook context)
+    private static List<OverridableItem> NeededBy(WorkflowGraph workflow, OverrideContext context)
     {
-        var overridden = OwnKinds
+        var overridden = OverrideKinds
             .All.SelectMany(context.All)
             .Where(item => item.Own(context.Today) is not null)
             .ToArray();
@@ -38,7 +38,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
             needed.AddRange([.. overridden.Except(needed).Where(other => RefersTo(needed[next], other))]);
         return needed;
 
-        bool IsUsed(OwnThing item) =>
+        bool IsUsed(OverridableItem item) =>
             item.Kind is TemplateKind
                 ? TemplateKind.UsesOf(item.Key, templates, [workflow.Definition]).Any()
                 : item.Kind.UsedIn(workflow, item.Key).Any();
@@ -47,7 +47,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
     /// <summary>
     /// Whether one item refers to the other. A template refers to its shared parts. Other content refers to posts and bodies by id.
     /// </summary>
-    private static bool RefersTo(OwnThing item, OwnThing other) =>
+    private static bool RefersTo(OverridableItem item, OverridableItem other) =>
         item
             .Standing.Select(entry => entry.Content)
             .OfType<JsonElement>()

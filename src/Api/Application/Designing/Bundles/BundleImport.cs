@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing.Bundles;
@@ -116,10 +116,10 @@ public sealed class BundleImport(
 
     private JsonNode? FileOf(BundledOverride[] items)
     {
-        var entries = OverrideFileReader.EntriesOf(items.SelectMany(item => item.Lines), OwnLayer.Empty);
+        var entries = OverrideFileReader.EntriesOf(items.SelectMany(item => item.Lines), OverrideSet.Empty);
         return items.Length == 0
             ? null
-            : JsonNode.Parse(OwnFile.Write(OwnLayer.Empty.With(entries), office: "", clock.Today));
+            : JsonNode.Parse(OverrideFile.Write(OverrideSet.Empty.With(entries), office: "", clock.Today));
     }
 
     private async Task<Contents?> ReadAsync(

@@ -1,25 +1,25 @@
 using Procedures.Api.Application.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>One template, rule or post of a bundle.</summary>
 /// <param name="Lines">what importing it enters</param>
-internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnProposal> Lines)
+internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<ProposedOverride> Lines)
 {
-    public static string IdOf(OwnProposal line) => $"{line.Kind}/{line.Key}";
+    public static string IdOf(ProposedOverride line) => $"{line.Kind}/{line.Key}";
 
     public static IEnumerable<BundledOverride> AllOf(
-        IEnumerable<OwnProposal> lines,
-        OwnLook context,
+        IEnumerable<ProposedOverride> lines,
+        OverrideContext context,
         Language language
     ) => lines.OrderBy(line => line.From).GroupBy(IdOf).Select(item => From([.. item], context, language));
 
     /// <param name="lines">all lines about the item, by first day</param>
-    private static BundledOverride From(OwnProposal[] lines, OwnLook context, Language language)
+    private static BundledOverride From(ProposedOverride[] lines, OverrideContext context, Language language)
     {
         var first = lines[0];
-        var kind = OwnKinds.Find(first.Kind);
+        var kind = OverrideKinds.Find(first.Kind);
         var revision = string.Join(',', context.Layer.Standing(first.Kind, first.Key).Select(entry => entry.Number));
         var view = new BundleItemView(IdOf(first), kind?.Name.In(language) ?? first.Kind, first.Key, revision)
         {
@@ -53,7 +53,7 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
     /// A rule keeps the dates of its legal basis. A template changes from today, so earlier papers print as before.
     /// The file's content also starts today where a later entry of this office would hide it.
     /// </summary>
-    private static List<OwnProposal> ChangesOf(OwnProposal[] lines, OwnKind kind, OwnLook context)
+    private static List<ProposedOverride> ChangesOf(ProposedOverride[] lines, OverrideKind kind, OverrideContext context)
     {
         var today = context.Today;
         var changes = lines.Where(line => !line.IsKnown && (kind.HasBasis || line.From > today)).ToList();
@@ -70,7 +70,7 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
         return changes;
     }
 
-    private static Text Period(OwnProposal line)
+    private static Text Period(ProposedOverride line)
     {
         var from = line.From.Print();
         return line.To is { } to

@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Designing.Bundles;
 
@@ -47,7 +47,7 @@ internal sealed class PendingOverrides
         ];
     }
 
-    public OwnEntry[] Entries { get; } = [];
+    public OverrideEntry[] Entries { get; } = [];
 
     public Text[] Faults { get; } = [];
 
@@ -57,16 +57,16 @@ internal sealed class PendingOverrides
     public IEnumerable<Text> Sentences => Entries.Select(SentenceOf);
 
     /// <summary>Returns the entries that restore what a publication has replaced. A later entry for the same day stays.</summary>
-    public static OwnEntry[] Undoing(Definition published, ReferenceData current, DateOnly today)
+    public static OverrideEntry[] Undoing(Definition published, ReferenceData current, DateOnly today)
     {
-        var layer = current.Overrides;
-        var entered = layer.Entries.Where(entry => entry.Reason == ReasonOf(published)).ToArray();
-        var layerBefore = OwnLayer.Empty.With(layer.Entries.Except(entered));
+        var overrides = current.Overrides;
+        var entered = overrides.Entries.Where(entry => entry.Reason == ReasonOf(published)).ToArray();
+        var layerBefore = OverrideSet.Empty.With(overrides.Entries.Except(entered));
         var context = current.ContextOn(today);
         var restored =
             from entry in entered
-            where layer.Standing(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
-            where OwnThing.Find(OwnKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore) is not null
+            where overrides.Standing(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
+            where OverridableItem.Find(OverrideKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore) is not null
             let earlier = layerBefore.Find(entry.Kind, entry.Key, entry.From)
                 ?? entry with
                 {
@@ -81,27 +81,27 @@ internal sealed class PendingOverrides
                 $"Thu hồi công bố quy trình “{published.Name.Vi}”",
                 context
             );
-        return [.. restored.Select((entry, index) => entry with { Number = layer.Last + 1 + index })];
+        return [.. restored.Select((entry, index) => entry with { Number = overrides.Last + 1 + index })];
     }
 
     /// <summary>The reason also identifies the entries of one publication.</summary>
     private static string ReasonOf(Definition version) =>
         $"Công bố cùng quy trình “{version.Name.Vi}”, phiên bản {version.Version}";
 
-    private static OwnEntry Completed(OwnEntry entry, string reason, OwnLook context) =>
+    private static OverrideEntry Completed(OverrideEntry entry, string reason, OverrideContext context) =>
         entry with
         {
             Reason = reason,
-            Over = context.Find(OwnKinds.Find(entry.Kind)!, entry.Key)?.ShippedAsJson,
+            Over = context.Find(OverrideKinds.Find(entry.Kind)!, entry.Key)?.ShippedAsJson,
         };
 
     /// <summary>A later draft inherits the file, and must not enter it again.</summary>
     private bool IsPublished(string procedure, JsonElement file) =>
         VersionInForce.Find(procedure, current)?.Overrides is { } published && JsonElement.DeepEquals(published, file);
 
-    private Text SentenceOf(OwnEntry entry)
+    private Text SentenceOf(OverrideEntry entry)
     {
-        var kind = OwnKinds.Find(entry.Kind)!;
+        var kind = OverrideKinds.Find(entry.Kind)!;
         var words = entry.Content is { } content
             ? kind.Words(entry.Key, content, current.ContextOn(today))
             : new("dùng lại bản gốc", "default");

@@ -96,11 +96,11 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         ScenariosRun++;
         try
         {
-            var ground = GroundOf(variant.Given);
+            var setting = GroundOf(variant.Given);
             var run = ScenarioRun.Run(
                 file.Scenario!,
                 variant,
-                ground,
+                setting,
                 data.Definitions.PublishedOrSwitchedOff,
                 checksReplay: false
             );
@@ -132,6 +132,6 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         return sentence.TrimEnd();
     }
 
-    private ScenarioGround GroundOf(ScenarioGiven given) =>
-        ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), Simulations.TablesOf(data));
+    private ScenarioSetting GroundOf(ScenarioGiven given) =>
+        ScenarioSetting.Create(given.Scene ?? new(), given.Subject ?? new(), Simulations.TablesOf(data));
 }

@@ -54,7 +54,7 @@ public sealed class ScenarioRuns(
     }
 
     /// <summary>Only today's entries are stored, so a day that was entered and then removed does not come back.</summary>
-    private Calendars After(Storage.Rules.CalendarChange[] changes, Calendars today)
+    private Calendars After(Storage.Rules.StoredCalendarChange[] changes, Calendars today)
     {
         int[] years = [.. changes.Where(change => change.MayCoverYear).Select(change => change.Day.Year)];
         var days = changes.Select(change => (change.Organisation, change.Day)).ToHashSet();

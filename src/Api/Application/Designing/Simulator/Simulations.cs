@@ -56,7 +56,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
 
     /// <summary>A place with its people, and all procedures with the one under test among them.</summary>
     internal sealed record Stage(
-        ScenarioGround Ground,
+        ScenarioSetting Ground,
         Definition[] Definitions,
         IReadOnlyDictionary<PersonId, string> UserNames,
         CancellationToken Cancel
@@ -117,7 +117,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         {
             if (given.Unit is { } unit)
                 return await PlayInCellAsync(new OrganisationId(unit), given, definition, current, PlayOn, limit.Token);
-            var sample = ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), TablesOf(current));
+            var sample = ScenarioSetting.Create(given.Scene ?? new(), given.Subject ?? new(), TablesOf(current));
             return PlayOn(sample, ImmutableDictionary<PersonId, string>.Empty);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -139,8 +139,8 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             );
         }
 
-        T PlayOn(ScenarioGround ground, IReadOnlyDictionary<PersonId, string> userNames) =>
-            play(new(ground with { Earlier = earlier }, definitions, userNames, limit.Token));
+        T PlayOn(ScenarioSetting setting, IReadOnlyDictionary<PersonId, string> userNames) =>
+            play(new(setting with { Earlier = earlier }, definitions, userNames, limit.Token));
     }
 
     internal static SimulationTables TablesOf(ReferenceData data) =>
@@ -154,7 +154,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         ScenarioGiven given,
         Definition definition,
         ReferenceData current,
-        Func<ScenarioGround, IReadOnlyDictionary<PersonId, string>, T> play,
+        Func<ScenarioSetting, IReadOnlyDictionary<PersonId, string>, T> play,
         CancellationToken cancel
     )
     {
@@ -196,7 +196,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 [.. userNames.Keys]
             )
             {
-                Known = new KnownPeople([.. cells], [.. persons]),
+                Known = new LoadedPeople([.. cells], [.. persons]),
                 Province = current.Province,
                 Daily = subject is { } subjectId ? [subjectId] : [],
             };
@@ -205,7 +205,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 .Select(person => MemberHistory.AsOf(rows.Where(row => row.Person == person), day, since))
                 .OfType<MemberRecord>()
                 .ToArray();
-            var ground = new ScenarioGround(scene, cell)
+            var setting = new ScenarioSetting(scene, cell)
             {
                 Subject = subject,
                 Helper = records.FirstOrDefault(record => record.Id == subject)?.Helper,
@@ -221,7 +221,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             };
             try
             {
-                return play(ground, userNames);
+                return play(setting, userNames);
             }
             catch (MissingPeopleException missing)
             {

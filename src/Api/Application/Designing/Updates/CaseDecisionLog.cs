@@ -115,7 +115,7 @@ public sealed class CaseDecisionLog(
         {
             var before = await updates.OfficeAsync(isUndo ? inForce : version, default);
             var after = await updates.OfficeAsync(isUndo ? version : inForce, default);
-            if (GuardedDrawings.CanWiden(published, before, after) || GuardedVotes.Differ(before, after))
+            if (GuardedWorkflows.CanWiden(published, before, after) || GuardedVotes.Differ(before, after))
                 return true;
         }
         return false;

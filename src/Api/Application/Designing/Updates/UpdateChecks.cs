@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Operation.Health;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Designing.Updates;
 
@@ -18,7 +18,7 @@ public sealed class UpdateChecks(
 
     private const int MaxNames = 5;
 
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         var current = referenceData.Current;
         var lineages = await updates.LineagesAsync(default);
@@ -42,7 +42,7 @@ public sealed class UpdateChecks(
             ),
         ];
         if (sentences is [])
-            return [Check.Fine(Id, "Không có bản cập nhật nào đang chờ", "No update is waiting")];
+            return [HealthFinding.Fine(Id, "Không có bản cập nhật nào đang chờ", "No update is waiting")];
         var state = new Text("Bản cập nhật của hệ thống đang chờ xử lý", "An update is waiting to be settled");
         var remedy = new Text(
             string.Join(' ', sentences.Select(text => text.Vi)),
@@ -52,9 +52,9 @@ public sealed class UpdateChecks(
     }
 
     private IEnumerable<Text> ChangedOverrides(ReferenceData current) =>
-        from kind in OwnKinds.All
+        from kind in OverrideKinds.All
         from key in current.Overrides.Keys(kind.Id)
-        let item = OwnThing.Find(kind, key, current.Shipped, current.Overrides)
+        let item = OverridableItem.Find(kind, key, current.Shipped, current.Overrides)
         where item?.ChangedByBoth(clock.Today) == true
         select kind.NameOf(key, item.Shown(clock.Today).Content);
 

@@ -6,11 +6,11 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>A reminder email to one recipient about a unit's cases in a campaign.</summary>
 /// <param name="Unit">the unit in which the recipient holds a post</param>
-public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.Line> Lines)
+public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.MilestoneLine> Lines)
 {
     /// <summary>The number of the unit's cases that have not reached a milestone.</summary>
     /// <param name="At">the index of the milestone in the campaign</param>
-    public sealed record Line(int At, Milestone Milestone, int Count, DateOnly? Due)
+    public sealed record MilestoneLine(int At, Milestone Milestone, int Count, DateOnly? Due)
     {
         /// <summary>
         /// Returns words such as "hồ sơ: chưa có lịch". Before the due date, they name the milestone that is still to
@@ -44,7 +44,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
 
         /// <param name="to">"handler", "head", or role@place, as in a reminder schedule</param>
         /// <param name="organisation">of the cases</param>
-        public void Add(IEnumerable<string> to, Line line, OrganisationId organisation)
+        public void Add(IEnumerable<string> to, MilestoneLine line, OrganisationId organisation)
         {
             foreach (
                 var person in to.SelectMany(recipient => RecipientsOf(recipient, line.Milestone, organisation))

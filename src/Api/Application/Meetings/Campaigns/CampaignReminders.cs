@@ -184,12 +184,12 @@ public sealed class CampaignReminders(
         )
         {
             var tally = await subCases.TallyAsync(visible.Stored, directory.PathAt(unit, today), today, cancel);
-            ImmutableArray<CampaignLetter.Line> lines =
+            ImmutableArray<CampaignLetter.MilestoneLine> lines =
             [
                 .. visible
                     .Definition.Milestones.Index()
                     .Where(indexed => tally.Missed[indexed.Index] > 0 && IsConcerned(indexed.Item, unit))
-                    .Select(indexed => new CampaignLetter.Line(
+                    .Select(indexed => new CampaignLetter.MilestoneLine(
                         indexed.Index,
                         indexed.Item,
                         tally.Missed[indexed.Index],
@@ -230,6 +230,6 @@ public sealed class CampaignReminders(
                 );
     }
 
-    private static string Describe(CampaignLetter.Line line, ViewContext context) =>
+    private static string Describe(CampaignLetter.MilestoneLine line, ViewContext context) =>
         $"{context.Number(line.Count)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
 }

@@ -185,7 +185,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
         if (opens.For is RowsAt || referenceData.InUse.IsInUse(opens.Procedure, place, today))
             return true;
         var directory = referenceData.Directory;
-        return Switchboard.UnitOf(place, directory, today) == Switchboard.UnitOf(launcher, directory, today);
+        return RolloutSwitches.UnitOf(place, directory, today) == RolloutSwitches.UnitOf(launcher, directory, today);
     }
 
     private async IAsyncEnumerable<ScopeSubject> OrganisationsAsync(

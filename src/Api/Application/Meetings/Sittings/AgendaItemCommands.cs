@@ -60,9 +60,9 @@ public sealed class AgendaItemCommands(
         }
         return calls.ToArray();
 
-        AgendaItemCommand CallOf(AgendaItem item, OpenVote vote, SittingLink link)
+        AgendaItemCommand CallOf(AgendaItem item, UncountedVote vote, SittingLink link)
         {
-            if (ItemRows.WayOf(item.Entry) == ItemWays.NotCalled)
+            if (ItemRows.WayOf(item.Entry) == ItemTreatments.NotCalled)
                 return new(item with { Result = ItemResult.NotCalled });
             var request = new CompleteRequest(null, ItemRows.OnDay(item.Entry, day), null, null, null, null)
             {
@@ -176,7 +176,7 @@ public sealed class AgendaItemCommands(
                     Result = result is null ? null : result with { Warning = null },
                     WithoutObjection = command is null
                         ? item.WithoutObjection
-                        : ItemRows.WayOf(item.Entry) == ItemWays.Block,
+                        : ItemRows.WayOf(item.Entry) == ItemTreatments.Block,
                 }
             );
         }

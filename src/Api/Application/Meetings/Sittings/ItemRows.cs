@@ -28,7 +28,7 @@ internal static class ItemRows
 
     /// <summary>Returns the tasks of the rows that were put to the meeting.</summary>
     public static WorkItemKey[] CalledIn(JsonElement form) =>
-        [.. List(form).Where(row => WayOf(row.Value) != ItemWays.NotCalled).Select(row => row.Key)];
+        [.. List(form).Where(row => WayOf(row.Value) != ItemTreatments.NotCalled).Select(row => row.Key)];
 
     /// <summary>Adds the sitting's day to an item's entry. That day determines the rules for the item.</summary>
     public static JsonElement OnDay(JsonElement? entry, DateOnly day)
@@ -57,5 +57,5 @@ internal static class ItemRows
     }
 
     public static string WayOf(JsonElement? entry) =>
-        entry is { } row ? Value.TextAt(row, ItemWays.Field) ?? ItemWays.Own : ItemWays.NotCalled;
+        entry is { } row ? Value.TextAt(row, ItemTreatments.Field) ?? ItemTreatments.Own : ItemTreatments.NotCalled;
 }

@@ -10,7 +10,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Meetings.Sittings;
 
 /// <summary>A vote that nobody has counted yet.</summary>
-internal sealed record OpenVote(CaseState Case, WorkItem Item, Definition Definition)
+internal sealed record UncountedVote(CaseState Case, WorkItem Item, Definition Definition)
 {
     public WorkItemKey Key => new(Case.Id, Item.Id);
     public HumanStep Step => Definition.Step(Item.Step);
@@ -27,7 +27,7 @@ internal sealed record OpenVote(CaseState Case, WorkItem Item, Definition Defini
 public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRun dryRun, ViewContexts views)
 {
     /// <summary>The ordinary votes that wait for a body of a committee, by procedure and number.</summary>
-    internal async Task<IReadOnlyList<(OpenVote Vote, Seat Seat)>> WaitingAsync(OrganisationId committee)
+    internal async Task<IReadOnlyList<(UncountedVote Vote, Seat Seat)>> WaitingAsync(OrganisationId committee)
     {
         var scope = views.ReaderOf(committee).ForReads();
         var states = await cases.StatesAsync(scope, [.. await store.WaitingAsync(scope, committee)]);
@@ -38,7 +38,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     }
 
     /// <summary>The ordinary votes that a sitting or a meeting of this body may take.</summary>
-    internal async Task<IReadOnlyList<OpenVote>> WaitingForAsync(Sitting sitting, Seat seat)
+    internal async Task<IReadOnlyList<UncountedVote>> WaitingForAsync(Sitting sitting, Seat seat)
     {
         var found = sitting.Step.TakesVotes
             ? await InOwnCasesAsync(seat.Organisation)
@@ -50,7 +50,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         cases.StatesAsync(views.ReaderOf(seat.Organisation).ForReads(), [.. sitting.Items.Select(item => item.Case)]);
 
     /// <summary>The ordinary votes that are open in these cases.</summary>
-    internal Dictionary<WorkItemKey, OpenVote> StillOpenIn(IReadOnlyDictionary<CaseId, CaseState> states) =>
+    internal Dictionary<WorkItemKey, UncountedVote> StillOpenIn(IReadOnlyDictionary<CaseId, CaseState> states) =>
         List(states.Values).Where(vote => !vote.IsRestricted).ToDictionary(vote => vote.Key);
 
     /// <summary>Returns the restricted cases that the viewer may know and that may concern the sitting.</summary>
@@ -61,7 +61,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     }
 
     /// <summary>The restricted votes of a body that are the viewer's work and not yet at this sitting.</summary>
-    internal async Task<IReadOnlyList<OpenVote>> RestrictedAsync(Viewer viewer, Sitting sitting, Seat seat)
+    internal async Task<IReadOnlyList<UncountedVote>> RestrictedAsync(Viewer viewer, Sitting sitting, Seat seat)
     {
         var own = List(await RestrictedCasesAsync(viewer, seat, viewer.Today))
             .Where(vote => vote.IsRestricted && vote.Item.Sitting?.Case != sitting.Case.Id)
@@ -69,7 +69,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         return [.. (await WithSeatsAsync(own)).Where(found => found.Seat == seat).Select(found => found.Vote)];
     }
 
-    private async Task<IEnumerable<(OpenVote Vote, Seat Seat)>> InOwnCasesAsync(OrganisationId organisation)
+    private async Task<IEnumerable<(UncountedVote Vote, Seat Seat)>> InOwnCasesAsync(OrganisationId organisation)
     {
         var ids = await store.WaitingInAsync(organisation);
         if (ids.Count == 0)
@@ -78,18 +78,18 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         return await WithSeatsAsync(List(states.Values).Where(vote => vote is { Step: Vote, IsRestricted: false }));
     }
 
-    private IEnumerable<OpenVote> List(IEnumerable<CaseState> states) =>
+    private IEnumerable<UncountedVote> List(IEnumerable<CaseState> states) =>
         states
             .OrderBy(state => state.Procedure, StringComparer.Ordinal)
             .ThenBy(state => state.Number, StringComparer.Ordinal)
             .SelectMany(state =>
-                state.WorkItems.Values.Select(item => new OpenVote(state, item, views.Definition(state)))
+                state.WorkItems.Values.Select(item => new UncountedVote(state, item, views.Definition(state)))
             )
             .Where(vote =>
                 vote.Item is { Pending: null, InWriting: null } && WaitingVote.MayJoin(vote.Case, vote.Step)
             );
 
-    private async Task<IEnumerable<(OpenVote Vote, Seat Seat)>> WithSeatsAsync(IEnumerable<OpenVote> found)
+    private async Task<IEnumerable<(UncountedVote Vote, Seat Seat)>> WithSeatsAsync(IEnumerable<UncountedVote> found)
     {
         var votes = found.ToArray();
         var waiting = await dryRun.VotesAsync([.. votes.Select(vote => (vote.Case, vote.Item))]);

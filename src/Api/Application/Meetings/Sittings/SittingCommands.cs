@@ -232,7 +232,7 @@ public sealed class SittingCommands(
         else if (rows.Keys.Except(items.Select(ItemRows.Key)).Any())
             return new(Refusal: NotWaiting);
         if (
-            rows.Values.Any(row => ItemRows.WayOf(row) == ItemWays.Block)
+            rows.Values.Any(row => ItemRows.WayOf(row) == ItemTreatments.Block)
             && Value.GetValue(after.Form, SittingFields.NoObjection).YesNo != true
         )
             return new(Refusal: UnanimityNotConfirmed);

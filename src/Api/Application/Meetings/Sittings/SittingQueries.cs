@@ -132,7 +132,7 @@ public sealed class SittingQueries(
     /// <summary>Returns the typed values of each item that has its own count, for the second person to confirm.</summary>
     private async Task<Dictionary<WorkItemKey, string>> EnteredValuesAsync(
         Sitting sitting,
-        Dictionary<WorkItemKey, OpenVote> open,
+        Dictionary<WorkItemKey, UncountedVote> open,
         ViewContext context
     )
     {
@@ -141,7 +141,7 @@ public sealed class SittingQueries(
         {
             if (
                 item.Entry is not { } entry
-                || ItemRows.WayOf(entry) != ItemWays.Own
+                || ItemRows.WayOf(entry) != ItemTreatments.Own
                 || !open.TryGetValue(item.Key(), out var vote)
             )
                 continue;
@@ -201,7 +201,7 @@ public sealed class SittingQueries(
             context.Say("Hồ sơ hạn chế", "Restricted case")
         );
 
-    private static string? NoteOf(OpenVote vote, ViewContext context) =>
+    private static string? NoteOf(UncountedVote vote, ViewContext context) =>
         vote.Item switch
         {
             { PutOffTo: { } day } => context.Say($"Đã hoãn đến {day.Print()}", $"Postponed until {day.Print()}"),

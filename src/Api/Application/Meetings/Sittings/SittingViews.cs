@@ -96,7 +96,7 @@ public sealed record SittingFormView(string Body, JsonElement? Typed)
 public sealed record MeetingPartView(CaseId Case, string Step, string Words, string Name);
 
 /// <summary>One item in the form of the result.</summary>
-/// <param name="Way">one of <see cref="ItemWays"/></param>
+/// <param name="Way">one of <see cref="ItemTreatments"/></param>
 public sealed record ItemFormView(SittingItemView Item, string Way)
 {
     public bool FitsBlock { get; init; }

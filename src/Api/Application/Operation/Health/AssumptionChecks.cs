@@ -7,13 +7,13 @@ public sealed class AssumptionChecks(Assumptions assumptions) : IHealthChecks
 {
     public const string Id = "assumptions";
 
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         var waiting = (await assumptions.InUseAsync(Language.Vietnamese)).Count(value => value.AcceptedBy is null);
         if (waiting == 0)
             return
             [
-                Check.Fine(
+                HealthFinding.Fine(
                     Id,
                     "Các tỷ lệ giả định đang dùng đều đã được chấp nhận",
                     "All assumed quorums and thresholds in use have been accepted"

@@ -13,17 +13,17 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
     /// <summary>One night may run late, but none may be missing.</summary>
     private static readonly TimeSpan MaxBackupAge = TimeSpan.FromHours(30);
 
-    public async Task<Check[]> RunAsync() =>
+    public async Task<HealthFinding[]> RunAsync() =>
         [
             CheckBackup(await store.SinceAsync(HealthStore.Backup)),
             CheckVerification(await store.SinceAsync(HealthStore.Verification)),
             .. demo.On ? [] : new[] { CheckCopy(await store.SinceAsync(HealthStore.Copy)) },
         ];
 
-    private static Check CheckBackup(TimeSpan? age)
+    private static HealthFinding CheckBackup(TimeSpan? age)
     {
         if (age <= MaxBackupAge)
-            return Check.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was made in the last 24 hours");
+            return HealthFinding.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was made in the last 24 hours");
         Text state = age is { Days: var days }
             ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {Plural.Format(days, "day")} old")
             : new("Chưa sao lưu lần nào", "No backup has been made yet");
@@ -37,10 +37,10 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
         };
     }
 
-    private static Check CheckVerification(TimeSpan? age)
+    private static HealthFinding CheckVerification(TimeSpan? age)
     {
         if (age <= MaxBackupAge)
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Verification,
                 "Bản sao lưu đã được mở thử trong một ngày qua",
                 "A backup was verified in the last 24 hours"
@@ -60,10 +60,10 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
         };
     }
 
-    private static Check CheckCopy(TimeSpan? age)
+    private static HealthFinding CheckCopy(TimeSpan? age)
     {
         if (age <= MaxBackupAge)
-            return Check.Fine(Copy, "Bản sao lưu mới nhất đã có ở nơi khác", "A recent backup is kept elsewhere");
+            return HealthFinding.Fine(Copy, "Bản sao lưu mới nhất đã có ở nơi khác", "A recent backup is kept elsewhere");
         var state = new Text(
             "Chưa có bản sao lưu mới ở ngoài ổ đĩa này",
             "No recent backup is kept away from this disk"

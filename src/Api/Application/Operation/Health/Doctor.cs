@@ -4,9 +4,9 @@ namespace Procedures.Api.Application.Operation.Health;
 public sealed class Doctor(IEnumerable<IHealthChecks> groups)
 {
     /// <summary>Returns every check, the most urgent first.</summary>
-    public async Task<IReadOnlyList<Check>> CheckAsync()
+    public async Task<IReadOnlyList<HealthFinding>> CheckAsync()
     {
-        var checks = new List<Check>();
+        var checks = new List<HealthFinding>();
         foreach (var group in groups)
             checks.AddRange(await group.RunAsync());
         return [.. checks.OrderByDescending(check => check.Urgency)];

@@ -7,7 +7,7 @@ internal sealed class GapChecks(GapQueries gaps) : IHealthChecks
 {
     private const string Id = "gaps";
 
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         var counts = (await gaps.TodayAsync())
             .Where(gap => gap.Kind.Blocks || gap.Kind == GapKind.Confirmation)
@@ -16,7 +16,7 @@ internal sealed class GapChecks(GapQueries gaps) : IHealthChecks
         if (counts.Length == 0)
             return
             [
-                Check.Fine(
+                HealthFinding.Fine(
                     Id,
                     "Các quy trình đang dùng có đủ điều kiện để chạy",
                     "All procedures in use are ready to run"

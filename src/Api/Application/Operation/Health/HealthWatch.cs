@@ -25,7 +25,7 @@ public sealed class HealthWatch(
         await store.RecordAsync(HealthStore.Watch);
         await referenceData.RefreshAsync();
         var before = await store.BadChecksAsync();
-        Check[] failed = [.. (await doctor.CheckAsync()).Where(check => check.IsBad)];
+        HealthFinding[] failed = [.. (await doctor.CheckAsync()).Where(check => check.IsBad)];
         if (before.SequenceEqual(failed.Select(KeyOf)))
             return;
         var newlyFailed = Array.FindAll(failed, check => !before.Contains(KeyOf(check)));
@@ -33,9 +33,9 @@ public sealed class HealthWatch(
     }
 
     /// <summary>A check that becomes more urgent is reported again.</summary>
-    private static string KeyOf(Check check) => $"{check.Id}:{(int)check.Urgency}";
+    private static string KeyOf(HealthFinding check) => $"{check.Id}:{(int)check.Urgency}";
 
-    private async Task<Call[]> MailsAsync(Check[] newlyFailed)
+    private async Task<Call[]> MailsAsync(HealthFinding[] newlyFailed)
     {
         var administrators = referenceData
             .Current.Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))

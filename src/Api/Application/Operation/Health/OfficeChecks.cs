@@ -20,12 +20,12 @@ internal sealed class OfficeChecks(
     /// <summary>A time limit that starts this many days before a new year can end in that year.</summary>
     private const int DaysAhead = 90;
 
-    public async Task<Check[]> RunAsync() => [await CheckTasksAsync(), await CheckApproversAsync(), CheckHolidays()];
+    public async Task<HealthFinding[]> RunAsync() => [await CheckTasksAsync(), await CheckApproversAsync(), CheckHolidays()];
 
-    private async Task<Check> CheckTasksAsync()
+    private async Task<HealthFinding> CheckTasksAsync()
     {
         if (!await stranded.AnyAsync())
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Work,
                 "Việc nào cũng có người đăng nhập được",
                 "Every task has an assignee who can sign in"
@@ -44,14 +44,14 @@ internal sealed class OfficeChecks(
         };
     }
 
-    private async Task<Check> CheckApproversAsync()
+    private async Task<HealthFinding> CheckApproversAsync()
     {
         var active = (await rule.OfficeApproversAsync()).Count(approver => approver.IsAble);
         Text office = referenceData.Current.Directory.StandaloneAt(clock.Today) is null
             ? new("Cấp tỉnh", "The province")
             : new("Đảng ủy", "The committee");
         if (active >= TwoPersonRule.ApproversNeeded)
-            return Check.Fine(Approvers, $"{office.Vi} có đủ người duyệt quyền", $"{office.En} has enough approvers");
+            return HealthFinding.Fine(Approvers, $"{office.Vi} có đủ người duyệt quyền", $"{office.En} has enough approvers");
         Text state =
             active == 0
                 ? new($"{office.Vi} không có ai duyệt quyền được", $"{office.En} has no approvers")
@@ -67,7 +67,7 @@ internal sealed class OfficeChecks(
         };
     }
 
-    private Check CheckHolidays()
+    private HealthFinding CheckHolidays()
     {
         var calendar = referenceData.Current.Calendars.Province;
         var provisional = Enumerable
@@ -75,7 +75,7 @@ internal sealed class OfficeChecks(
             .Select(clock.Today.AddDays)
             .Where(day => calendar.IsProvisional(day, day));
         if (provisional.Min(day => (int?)day.Year) is not { } year)
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Holidays,
                 $"Lịch nghỉ {DaysAhead} ngày tới đã theo thông báo chính thức",
                 $"Holidays for the next {DaysAhead} days match the official notice"

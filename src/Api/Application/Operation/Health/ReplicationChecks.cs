@@ -7,7 +7,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
 {
     private const string Id = "replication";
 
-    private static readonly Check Asynchronous = new(
+    private static readonly HealthFinding Asynchronous = new(
         Id,
         Urgency.ThisWeek,
         new("Việc được báo đã ghi trước khi máy dự phòng nhận được", "Commits do not wait for the standby")
@@ -19,7 +19,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
         ),
     };
 
-    private static readonly Check StandbyMissing = new(
+    private static readonly HealthFinding StandbyMissing = new(
         Id,
         Urgency.Now,
         new("Cơ sở dữ liệu đang chạy không có máy dự phòng", "The database is running without its standby")
@@ -31,7 +31,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
         ),
     };
 
-    private static readonly Check Stalled = new(
+    private static readonly HealthFinding Stalled = new(
         Id,
         Urgency.Now,
         new(
@@ -46,7 +46,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
         ),
     };
 
-    private static readonly Check ReadOnly = new(
+    private static readonly HealthFinding ReadOnly = new(
         Id,
         Urgency.Now,
         new("Không ghi được việc nào: đang nối vào máy dự phòng", "Nothing can be saved: this server is a standby")
@@ -58,13 +58,13 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
         ),
     };
 
-    public async Task<Check[]> RunAsync() => [CheckOf(await database.ReplicationAsync())];
+    public async Task<HealthFinding[]> RunAsync() => [CheckOf(await database.ReplicationAsync())];
 
-    private static Check CheckOf(Replication replication) =>
+    private static HealthFinding CheckOf(Replication replication) =>
         replication switch
         {
-            Replication.None => Check.Fine(Id, "Không dùng máy dự phòng", "No standby is in use"),
-            Replication.Synchronous => Check.Fine(
+            Replication.None => HealthFinding.Fine(Id, "Không dùng máy dự phòng", "No standby is in use"),
+            Replication.Synchronous => HealthFinding.Fine(
                 Id,
                 "Máy dự phòng xác nhận từng lần ghi",
                 "The standby confirms every commit"

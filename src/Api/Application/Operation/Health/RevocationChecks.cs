@@ -7,12 +7,12 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
 {
     private const string Revocation = "revocation";
 
-    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([CheckLists()]);
+    public Task<HealthFinding[]> RunAsync() => Task.FromResult<HealthFinding[]>([CheckLists()]);
 
-    private Check CheckLists()
+    private HealthFinding CheckLists()
     {
         if (!roots.AreConfigured && !roots.ChecksRevocation)
-            return Check.Fine(Revocation, "Không dùng chữ ký số", "Digital signatures are not in use");
+            return HealthFinding.Fine(Revocation, "Không dùng chữ ký số", "Digital signatures are not in use");
 
         // the operator may keep earlier lists beside the newest
         var newest = roots
@@ -30,7 +30,7 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
             .Order(StringComparer.Ordinal)
             .ToArray();
         if (expired is [])
-            return Check.Fine(Revocation, "Danh sách thu hồi chứng thư còn hạn", "The revocation lists are current");
+            return HealthFinding.Fine(Revocation, "Danh sách thu hồi chứng thư còn hạn", "The revocation lists are current");
         var files = string.Join(", ", expired);
         return Failure(new($"Danh sách thu hồi chứng thư đã hết hạn: {files}", $"Expired revocation lists: {files}"));
     }
@@ -41,7 +41,7 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
         return $"{Path.GetFileName(file)} ({day})";
     }
 
-    private static Check Failure(Text state) =>
+    private static HealthFinding Failure(Text state) =>
         new(Revocation, Urgency.Now, state)
         {
             Remedy = new(

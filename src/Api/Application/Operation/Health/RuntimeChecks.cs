@@ -7,19 +7,19 @@ internal sealed class RuntimeChecks : IHealthChecks
 {
     private const string Runtime = "runtime";
 
-    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([CheckRuntime()]);
+    public Task<HealthFinding[]> RunAsync() => Task.FromResult<HealthFinding[]>([CheckRuntime()]);
 
-    private static Check CheckRuntime()
+    private static HealthFinding CheckRuntime()
     {
         var version = RuntimeInformation.FrameworkDescription;
         var isIncluded = RuntimeEnvironment.GetRuntimeDirectory() == AppContext.BaseDirectory;
         return isIncluded
-            ? Check.Fine(
+            ? HealthFinding.Fine(
                 Runtime,
                 $"Chương trình kèm sẵn {version}, chỉ được cập nhật khi cài gói mới",
                 $"The application includes {version}, which is only updated when you install a new package"
             )
-            : Check.Fine(
+            : HealthFinding.Fine(
                 Runtime,
                 $"Chương trình dùng {version} của máy chủ",
                 $"The application uses the server's {version}"

@@ -21,13 +21,13 @@ internal sealed class SafetyChecks(
     private const string Certificate = "certificate";
     private const string SignIn = "restore";
 
-    public async Task<Check[]> RunAsync() =>
+    public async Task<HealthFinding[]> RunAsync() =>
         demo.On ? [] : [CheckKeys(), CheckAddress(), CheckCertificate(), await CheckSignInAsync()];
 
-    private Check CheckKeys()
+    private HealthFinding CheckKeys()
     {
         if (databaseKey.IsSet && backupKey.IsSet)
-            return Check.Fine(Keys, "Dữ liệu và bản sao lưu đều có khóa", "The database and the backups have keys");
+            return HealthFinding.Fine(Keys, "Dữ liệu và bản sao lưu đều có khóa", "The database and the backups have keys");
         var missing = databaseKey.IsSet ? "Backup:Key" : "Database:Key";
         return new(Keys, Urgency.Now, new($"Chưa có khóa mã hóa {missing}", $"The key {missing} is missing"))
         {
@@ -38,11 +38,11 @@ internal sealed class SafetyChecks(
         };
     }
 
-    private Check CheckAddress()
+    private HealthFinding CheckAddress()
     {
         var address = PublicAddress.Read(configuration);
         if (address is { Scheme: "https", IsLoopback: false })
-            return Check.Fine(Address, $"Địa chỉ là {address}", $"The address is {address}");
+            return HealthFinding.Fine(Address, $"Địa chỉ là {address}", $"The address is {address}");
         Text state = address is { IsLoopback: true }
             ? new(
                 $"Máy khác không mở được {address} (Public:Url)",
@@ -52,10 +52,10 @@ internal sealed class SafetyChecks(
         return new(Address, Urgency.Now, state) { Remedy = PublicAddress.HowToSet };
     }
 
-    private Check CheckCertificate()
+    private HealthFinding CheckCertificate()
     {
         if (certificate.Own is not { } own)
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Certificate,
                 "Máy chủ này không giữ chứng thư HTTPS",
                 "This host holds no HTTPS certificate"
@@ -64,7 +64,7 @@ internal sealed class SafetyChecks(
         var left = own.NotAfter - time.GetUtcNow();
         var fits = PublicAddress.Read(configuration) is not { } address || own.MatchesHostname(address.IdnHost);
         if (fits && left > SiteCertificate.RenewalTime)
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Certificate,
                 $"Chứng thư HTTPS dùng đến {end}",
                 $"The HTTPS certificate is valid until {end}"
@@ -81,10 +81,10 @@ internal sealed class SafetyChecks(
         };
     }
 
-    private async Task<Check> CheckSignInAsync()
+    private async Task<HealthFinding> CheckSignInAsync()
     {
         if (!await signIn.IsClosedAsync())
-            return Check.Fine(SignIn, "Đăng nhập đang mở", "Sign-in is open");
+            return HealthFinding.Fine(SignIn, "Đăng nhập đang mở", "Sign-in is open");
         var state = new Text("Đăng nhập còn đóng sau khi khôi phục", "Sign-in is still closed after a restore");
         return new(SignIn, Urgency.Now, state) { Remedy = RestoreWords.HowToOpenSignIn };
     }

@@ -25,7 +25,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
     private SmtpOptions Smtp => options.Value;
 
     /// <returns>nothing without a mail server</returns>
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         if (!Smtp.IsConfigured)
             return [];
@@ -38,7 +38,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
     }
 
     /// <summary>A name server that does not answer says nothing about the record.</summary>
-    private static async Task<Check> CheckAsync(string id, string domain, Func<string, Task<Check>> check)
+    private static async Task<HealthFinding> CheckAsync(string id, string domain, Func<string, Task<HealthFinding>> check)
     {
         try
         {
@@ -60,7 +60,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
         }
     }
 
-    private async Task<Check> CheckSpfAsync(string domain)
+    private async Task<HealthFinding> CheckSpfAsync(string domain)
     {
         var records = await RecordsAsync(domain, SpfRecord());
         var remedy = new Text(
@@ -87,21 +87,21 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
             );
             return Failed(Spf, state, remedy);
         }
-        return Check.Fine(Spf, $"{domain} có bản ghi SPF", $"{domain} has an SPF record");
+        return HealthFinding.Fine(Spf, $"{domain} có bản ghi SPF", $"{domain} has an SPF record");
     }
 
-    private async Task<Check> CheckDkimAsync(string domain)
+    private async Task<HealthFinding> CheckDkimAsync(string domain)
     {
         // DNS cannot list a domain's keys
         if (string.IsNullOrEmpty(Smtp.DkimSelector))
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Dkim,
                 "Không kiểm tra DKIM vì chưa ghi Smtp:DkimSelector",
                 "DKIM is not checked without Smtp:DkimSelector"
             );
         var name = $"{Smtp.DkimSelector}._domainkey.{domain}";
         if (await RecordsAsync(name, DkimKey()) is not [])
-            return Check.Fine(Dkim, $"{name} có khóa DKIM", $"{name} has a DKIM key");
+            return HealthFinding.Fine(Dkim, $"{name} có khóa DKIM", $"{name} has a DKIM key");
         var remedy = new Text(
             "Bật ký DKIM ở máy chủ thư, công bố khóa của nó, và kiểm tra Smtp:DkimSelector.",
             "Turn on DKIM signing at the mail server, publish its key, and check Smtp:DkimSelector."
@@ -109,7 +109,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
         return Failed(Dkim, new($"{name} chưa có khóa DKIM", $"{name} has no DKIM key"), remedy);
     }
 
-    private async Task<Check> CheckDmarcAsync(string domain)
+    private async Task<HealthFinding> CheckDmarcAsync(string domain)
     {
         var remedy = new Text(
             $"Đề nghị người quản lý tên miền đặt đúng một bản ghi TXT như “v=DMARC1; p=none” cho _dmarc.{domain}.",
@@ -121,7 +121,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
             if (records is [])
                 continue;
             if (records is [var record] && DmarcPolicy().IsMatch(record))
-                return Check.Fine(Dmarc, $"{owner} có chính sách DMARC", $"{owner} has a DMARC policy");
+                return HealthFinding.Fine(Dmarc, $"{owner} có chính sách DMARC", $"{owner} has a DMARC policy");
             var state = new Text(
                 $"Chính sách DMARC của {owner} không hợp lệ",
                 $"The DMARC policy of {owner} is not valid"
@@ -158,7 +158,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
         return client.NameServers.Count > 0 ? client : throw new DnsResponseException("There is no name server.");
     }
 
-    private static Check Failed(string id, Text state, Text remedy) =>
+    private static HealthFinding Failed(string id, Text state, Text remedy) =>
         new(id, Urgency.ThisWeek, state)
         {
             Remedy = new($"{Consequence.Vi} {remedy.Vi}", $"{Consequence.En} {remedy.En}"),

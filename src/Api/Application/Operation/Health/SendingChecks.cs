@@ -29,7 +29,7 @@ internal sealed class SendingChecks(
     /// <summary>A province's morning emails may take this long to send.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromHours(2);
 
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         var unaddressed = await store.CountUnaddressedAsync(clock.Now + TimeSpan.FromDays(-NewAddresses.RecentDays));
         return
@@ -41,7 +41,7 @@ internal sealed class SendingChecks(
         ];
     }
 
-    private static Check Unaddressed(string id, long emails, string page) =>
+    private static HealthFinding Unaddressed(string id, long emails, string page) =>
         new(
             id,
             Urgency.ThisWeek,
@@ -59,7 +59,7 @@ internal sealed class SendingChecks(
         };
 
     /// <summary>No morning email is even written for a user without an address, so the outbox alone would not show the gap.</summary>
-    private async Task<Check> CheckAddressesAsync(long unaddressed)
+    private async Task<HealthFinding> CheckAddressesAsync(long unaddressed)
     {
         var users = (await contacts.UsersWithoutEmailAsync()).Count;
         if (users > 0)
@@ -79,10 +79,10 @@ internal sealed class SendingChecks(
         }
         return unaddressed > 0 && transport.IsConfigured
             ? Unaddressed(Addresses, unaddressed, "/administration/outbox?state=no-address")
-            : Check.Fine(Addresses, "Người dùng nào cũng có địa chỉ thư", "Every user has an email address");
+            : HealthFinding.Fine(Addresses, "Người dùng nào cũng có địa chỉ thư", "Every user has an email address");
     }
 
-    private async Task<Check> CheckEmailAsync(long unaddressed)
+    private async Task<HealthFinding> CheckEmailAsync(long unaddressed)
     {
         if (!transport.IsConfigured)
         {
@@ -100,7 +100,7 @@ internal sealed class SendingChecks(
         if (stuck == 0 && unaddressed > 0)
             return Unaddressed(Mail, unaddressed, ContactQueries.MissingPage);
         if (stuck == 0)
-            return Check.Fine(Mail, "Thư gửi đi bình thường", "Emails are being sent");
+            return HealthFinding.Fine(Mail, "Thư gửi đi bình thường", "Emails are being sent");
         return new(
             Mail,
             isRefusing ? Urgency.Now : Urgency.ThisWeek,
@@ -115,13 +115,13 @@ internal sealed class SendingChecks(
         };
     }
 
-    private async Task<Check> CheckGatewayAsync()
+    private async Task<HealthFinding> CheckGatewayAsync()
     {
         if (!gateway.IsConfigured)
-            return Check.Fine(Gateway, "Không dùng cổng tin nhắn", "No gateway is in use");
+            return HealthFinding.Fine(Gateway, "Không dùng cổng tin nhắn", "No gateway is in use");
         var stuck = await store.CountStuckAsync(messages: true, clock.Now + -MaxWait, orRefused: true);
         if (stuck == 0)
-            return Check.Fine(Gateway, "Tin nhắn gửi đi bình thường", "Text messages are being sent");
+            return HealthFinding.Fine(Gateway, "Tin nhắn gửi đi bình thường", "Text messages are being sent");
         return new(Gateway, Urgency.Now, new("Cổng tin nhắn không nhận tin", "The gateway is not accepting messages"))
         {
             Remedy = new(
@@ -133,10 +133,10 @@ internal sealed class SendingChecks(
         };
     }
 
-    private async Task<Check> CheckWebhooksAsync()
+    private async Task<HealthFinding> CheckWebhooksAsync()
     {
         if (await webhooks.FailingAsync(most: 1) is [])
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Webhooks,
                 "Không có thông tin nào kẹt khi gửi sang hệ thống khác",
                 "No messages to other systems are stuck"

@@ -22,19 +22,19 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
     public static long LeastFreeMegabytes(IConfiguration configuration) =>
         configuration.GetValue<long>("Health:LeastFreeMegabytes", DefaultLeastFreeMegabytes);
 
-    public async Task<Check[]> RunAsync() => [CheckDisk(), await CheckTimersAsync(), CheckSettings()];
+    public async Task<HealthFinding[]> RunAsync() => [CheckDisk(), await CheckTimersAsync(), CheckSettings()];
 
-    private Check CheckDisk()
+    private HealthFinding CheckDisk()
     {
         if (database.FreeBytes >> 20 is not { } megabytes)
-            return Check.Fine(
+            return HealthFinding.Fine(
                 Disk,
                 "Ổ đĩa của PostgreSQL không xem được từ đây",
                 "PostgreSQL's disk space cannot be checked from here"
             );
         var least = LeastFreeMegabytes(configuration);
         if (megabytes >= WarningFactor * least)
-            return Check.Fine(Disk, "Ổ đĩa còn đủ chỗ", "There is enough disk space");
+            return HealthFinding.Fine(Disk, "Ổ đĩa còn đủ chỗ", "There is enough disk space");
         var state = new Text($"Ổ đĩa chỉ còn {megabytes} MB", $"The disk has only {megabytes} MB left");
         return new(Disk, megabytes < least ? Urgency.Now : Urgency.ThisWeek, state)
         {
@@ -45,11 +45,11 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
         };
     }
 
-    private async Task<Check> CheckTimersAsync()
+    private async Task<HealthFinding> CheckTimersAsync()
     {
         // no timer runs in a demo, whose visitor moves the clock
         if (clock.IsMovable || await store.SinceAsync(HealthStore.Watch) <= MaxWatchAge)
-            return Check.Fine(Timers, "Nhắc hạn đang chạy", "The scheduler is running");
+            return HealthFinding.Fine(Timers, "Nhắc hạn đang chạy", "The scheduler is running");
         return new(Timers, Urgency.Now, new("Nhắc hạn và gửi thư đang dừng", "Reminders and emails have stopped"))
         {
             Remedy = new(
@@ -59,10 +59,10 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
         };
     }
 
-    private Check CheckSettings()
+    private HealthFinding CheckSettings()
     {
         if (KnownSettings.UnknownIn(configuration) is not [_, ..] unknown)
-            return Check.Fine(Settings, "Cấu hình không có mục lạ", "All settings are recognised");
+            return HealthFinding.Fine(Settings, "Cấu hình không có mục lạ", "All settings are recognised");
         var keys = string.Join(", ", unknown.Select(setting => setting.Key));
         var suggestions = string.Join("; ", unknown.Select(setting => $"{setting.Key} → {setting.Nearest}"));
         return new(

@@ -7,10 +7,10 @@ public sealed class SetAsideChecks(SetbackStore setbacks) : IHealthChecks
 {
     public const string Id = "background";
 
-    public async Task<Check[]> RunAsync()
+    public async Task<HealthFinding[]> RunAsync()
     {
         if (await setbacks.FailingAsync() is not [_, ..] failing)
-            return [Check.Fine(Id, "Không có việc chạy nền nào bị lỗi", "No background work is failing")];
+            return [HealthFinding.Fine(Id, "Không có việc chạy nền nào bị lỗi", "No background work is failing")];
         var vi = string.Join(", ", failing.Select(work => work.Kind.Name.Vi));
         var en = string.Join(", ", failing.Select(work => work.Kind.Name.En));
         var urgency = failing.Any(work => work.IsSetAside) ? Urgency.Now : Urgency.ThisWeek;

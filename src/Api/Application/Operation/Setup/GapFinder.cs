@@ -151,7 +151,7 @@ internal sealed class GapFinder(
         }
     }
 
-    private OrganisationId UnitOf(OrganisationId place) => Switchboard.UnitOf(place, directory, day);
+    private OrganisationId UnitOf(OrganisationId place) => RolloutSwitches.UnitOf(place, directory, day);
 
     /// <param name="Holders">who would get its work</param>
     private sealed record NeededPost(OrganisationId Organisation, string Role, ImmutableArray<Holder> Holders)

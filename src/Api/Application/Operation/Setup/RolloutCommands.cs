@@ -86,11 +86,11 @@ public sealed class RolloutCommands(
     {
         // Another administrator may be changing the switchboard. Wait for them, and then read it.
         await AuditLog.LockAsync(transaction);
-        var board = Switchboard.Untouched;
+        var board = RolloutSwitches.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();
         var suggested = new List<SuggestionPlace>();
         await transaction.ReadAsync(
-            Switchboard.Reading(found => board = found),
+            RolloutSwitches.Reading(found => board = found),
             FirstDayStore.Reading(firstDays),
             SuggestionStore.ReadingPlaces(suggested.Add)
         );
@@ -128,7 +128,7 @@ public sealed class RolloutCommands(
 
     private static string UnitsInWords(GroupChange move, OrganisationDirectory directory, DateOnly today)
     {
-        OrganisationId[] others = [.. Switchboard.UnitsOn(today, directory).Except(move.Units)];
+        OrganisationId[] others = [.. RolloutSwitches.UnitsOn(today, directory).Except(move.Units)];
         if (others.Length == 0)
             return "toàn tỉnh";
         if (move.Units.Length == 0)

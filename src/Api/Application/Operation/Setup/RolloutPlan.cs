@@ -17,7 +17,7 @@ internal sealed class RolloutPlan
     private readonly List<GroupChange> moves = [];
     private readonly Dictionary<string, FirstDay?> changedFirstDays = [];
     private readonly Dictionary<string, FirstDay> joining = [];
-    private Switchboard board;
+    private RolloutSwitches board;
     private ImmutableDictionary<string, FirstDay> firstDays;
 
     /// <param name="change">it has passed its check</param>
@@ -29,7 +29,7 @@ internal sealed class RolloutPlan
         opensAtOnce = change.OpensAtOnce;
         board = before.Switchboard;
         firstDays = before.FirstDays;
-        allUnits = Switchboard.UnitsOn(today, before.Directory);
+        allUnits = RolloutSwitches.UnitsOn(today, before.Directory);
         foreach (var move in MovesOf(change))
             Apply(move);
     }

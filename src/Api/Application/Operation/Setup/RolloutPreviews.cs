@@ -66,7 +66,7 @@ public sealed class RolloutPreviews(
         );
 
         bool IsStarting(Definition definition, OrganisationId place) =>
-            beginning.Contains((definition.Topic, Switchboard.UnitOf(place, directory, day)))
+            beginning.Contains((definition.Topic, RolloutSwitches.UnitOf(place, directory, day)))
             && !current.Definitions.IsOff(definition.Id);
     }
 
@@ -97,7 +97,7 @@ public sealed class RolloutPreviews(
     {
         var before = current.InUse;
         var after = plan.After;
-        var units = Switchboard.UnitsOn(today, current.Directory);
+        var units = RolloutSwitches.UnitsOn(today, current.Directory);
         var stopping = (
             from definition in current.Definitions.Published
             from unit in units

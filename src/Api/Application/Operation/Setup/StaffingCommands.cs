@@ -88,7 +88,7 @@ public sealed class StaffingCommands(
         Language language
     )
     {
-        if (Folded.Fold(name).Length == 0)
+        if (TextFolding.Fold(name).Length == 0)
             return (Choices.None, false);
         var local = await search.PeopleAsync(viewer, new(place, name), language);
         if (local.Items.Count == 0)
@@ -129,7 +129,7 @@ public sealed class StaffingCommands(
     /// <summary>Accents are optional, but those that were typed must be right: Hùng is not Hưng.</summary>
     private static bool IsSameName(string typed, string name) =>
         Ascii.IsValid(typed)
-            ? Folded.Fold(typed) == Folded.Fold(name)
+            ? TextFolding.Fold(typed) == TextFolding.Fold(name)
             : typed.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     private static bool HaveConflictingEmails(PostHolder first, PostHolder second) =>

@@ -1,4 +1,4 @@
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Papers.Printing;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Application.Papers.Printing;
 

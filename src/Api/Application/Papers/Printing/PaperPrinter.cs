@@ -17,7 +17,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// The text of a paper and the rule values that it is based on. It is stored as JSON, so its property names must never change.
 /// </summary>
 /// <param name="Assumed">values that have no known legal text</param>
-public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Grounds, ImmutableArray<PaperGround> Assumed)
+public sealed record PaperContent(string Html, ImmutableArray<PaperSetting> Grounds, ImmutableArray<PaperSetting> Assumed)
 {
     /// <summary>Null if the paper was stored without a signature.</summary>
     public PaperSignature? Signature { get; init; }
@@ -70,7 +70,7 @@ public sealed record AddresseeNames(string? Grassroots, string Between, string? 
 public sealed record PaperSignature(string Post, string? Name);
 
 /// <param name="Cited">false: no text is known for it, so the paper cannot cite it</param>
-public sealed record PaperGround(Text Words, string? Rule, bool Cited);
+public sealed record PaperSetting(Text Words, string? Rule, bool Cited);
 
 /// <summary>
 /// Prints a paper from what a reader may see of its case. It uses the templates, names and rule values that were known when the paper was
@@ -120,10 +120,10 @@ public sealed class PaperPrinter(
         var filled = new FilledPaper(builder.PrintMarked(templates, mergeFields), paper, typedTexts);
         var grounds = builder
             .Grounds()
-            .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null));
+            .Select(setting => new PaperSetting(setting.Words, setting.Rule, setting.Cited is not null));
         var assumed = builder
             .Assumed(templates.TextOf(paper.Definition.Template))
-            .Select(value => new PaperGround(value.Words, value.Rule, Cited: false));
+            .Select(value => new PaperSetting(value.Words, value.Rule, Cited: false));
         return new(filled.Html, [.. grounds], [.. assumed])
         {
             Signature = builder.Signature,

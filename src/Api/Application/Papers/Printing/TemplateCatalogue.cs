@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Papers.Printing.Blanks;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 
 namespace Procedures.Api.Application.Papers.Printing;
@@ -30,7 +30,7 @@ public sealed class TemplateCatalogue
     {
         this.shipped = shipped;
         shippedTemplates = CompiledShipped.GetValue(shipped, _ =>
-            new(TemplateTexts.On(shipped, OwnLayer.Empty, default), null)
+            new(TemplateTexts.On(shipped, OverrideSet.Empty, default), null)
         );
     }
 
@@ -38,19 +38,19 @@ public sealed class TemplateCatalogue
     public Citations Citations => new(shipped.Rules);
 
     /// <summary>Returns the templates that are valid on a day.</summary>
-    public TemplateSet On(OwnLayer layer, DateOnly day)
+    public TemplateSet On(OverrideSet overrides, DateOnly day)
     {
         // the same overrides give the same templates on any day, so they are the cache key
         var cacheKey = string.Join(
             ' ',
-            layer.Keys(TemplateKind.Kind).Select(key => layer.Find(TemplateKind.Kind, key, day)?.Number).OfType<int>()
+            overrides.Keys(TemplateKind.Kind).Select(key => overrides.Find(TemplateKind.Kind, key, day)?.Number).OfType<int>()
         );
         if (cacheKey.Length == 0)
             return shippedTemplates;
         if (officeTemplates.Count > MaxCachedSets)
             officeTemplates.Clear();
         return officeTemplates.GetOrAdd(cacheKey, _ => new TemplateSet(
-            TemplateTexts.On(shipped, layer, day),
+            TemplateTexts.On(shipped, overrides, day),
             shippedTemplates
         ));
     }

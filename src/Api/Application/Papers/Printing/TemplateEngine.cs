@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using HandlebarsDotNet;
 using HandlebarsDotNet.IO;
 using Procedures.Api.Application.Papers.Printing.Blanks;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Papers;
 
 namespace Procedures.Api.Application.Papers.Printing;
@@ -45,7 +45,7 @@ internal sealed partial class TemplateEngine
     }
 
     /// <summary>Adds the compile check for code that saves or tries a template. It compiles the template as for printing.</summary>
-    public static OwnLook WithCompileCheck(OwnLook context) =>
+    public static OverrideContext WithCompileCheck(OverrideContext context) =>
         context with
         {
             CompileTemplate = (texts, name) => new TemplateEngine(texts).Compile(name).Fault,

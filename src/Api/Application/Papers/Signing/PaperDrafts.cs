@@ -153,7 +153,7 @@ public sealed class PaperDrafts(
                 }
                 : @event
         );
-        var tried = TriedStep.From(ready.Case, ready.Command.By, [.. events], isSketch: false, context);
+        var tried = PreviewedStep.From(ready.Case, ready.Command.By, [.. events], isSketch: false, context);
         return (tried.Case, [.. tried.Papers.Where(paper => paper.Number is not null)]);
     }
 }

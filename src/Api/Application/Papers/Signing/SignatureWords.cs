@@ -106,7 +106,7 @@ internal static class SignatureWords
             name is not null
             && (
                 SameWords.Are(holder.Name, name)
-                || Ascii.IsValid(holder.Name) && Folded.Fold(holder.Name) == Folded.Fold(name)
+                || Ascii.IsValid(holder.Name) && TextFolding.Fold(holder.Name) == TextFolding.Fold(name)
             );
 
         PaperSignatureView View(string whose, Text words) => new(holder, whose, words.In(language));

@@ -176,7 +176,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         foreach (
             var change in (await ImportLineStore.ListAsync(database, number, RowState.Changed, 0, MaxMoves))
                 .Lines.SelectMany(line => line.Remarks.Changes)
-                .Where(change => change.Field == Comparison.Cell)
+                .Where(change => change.Field == LineComparison.Cell)
         )
         {
             Add(change.Old, -1);

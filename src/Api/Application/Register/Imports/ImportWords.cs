@@ -24,21 +24,21 @@ internal static class ImportWords
     public static Text Field(string field, ListKind kind) =>
         field switch
         {
-            Comparison.Name when kind == ListKind.Organisations => new("Tên", "Name"),
-            Comparison.Name => new("Họ và tên", "Name"),
-            Comparison.BirthDate => new("Ngày sinh", "Date of birth"),
-            Comparison.Sex => new("Giới tính", "Sex"),
-            Comparison.Ethnicity => new("Dân tộc", "Ethnicity"),
-            Comparison.State => new("Diện", "Status"),
-            Comparison.Cell => new("Chi bộ", "Cell"),
-            Comparison.JoinDate => new("Ngày vào Đảng", "Admitted"),
-            Comparison.DecisionDate => new("Ngày quyết định kết nạp", "Admission decision date"),
-            Comparison.OfficialDate => new("Ngày chính thức", "Full member since"),
-            Comparison.CardNumber => new("Số thẻ", "Card number"),
-            Comparison.MemberNumber => new("Số lý lịch", "Member number"),
-            Comparison.PersonalId => new("Số định danh", "Identity number"),
-            Comparison.Email => new("Thư điện tử", "Email"),
-            Comparison.Mark => new("Ghi chú sinh hoạt", "Party activities"),
+            LineComparison.Name when kind == ListKind.Organisations => new("Tên", "Name"),
+            LineComparison.Name => new("Họ và tên", "Name"),
+            LineComparison.BirthDate => new("Ngày sinh", "Date of birth"),
+            LineComparison.Sex => new("Giới tính", "Sex"),
+            LineComparison.Ethnicity => new("Dân tộc", "Ethnicity"),
+            LineComparison.State => new("Diện", "Status"),
+            LineComparison.Cell => new("Chi bộ", "Cell"),
+            LineComparison.JoinDate => new("Ngày vào Đảng", "Admitted"),
+            LineComparison.DecisionDate => new("Ngày quyết định kết nạp", "Admission decision date"),
+            LineComparison.OfficialDate => new("Ngày chính thức", "Full member since"),
+            LineComparison.CardNumber => new("Số thẻ", "Card number"),
+            LineComparison.MemberNumber => new("Số lý lịch", "Member number"),
+            LineComparison.PersonalId => new("Số định danh", "Identity number"),
+            LineComparison.Email => new("Thư điện tử", "Email"),
+            LineComparison.Mark => new("Ghi chú sinh hoạt", "Party activities"),
             OrganisationMatching.Code => new("Mã", "Code"),
             OrganisationMatching.NameEn => new("Tên tiếng Anh", "English name"),
             OrganisationMatching.Type => new("Loại tổ chức", "Type"),
@@ -55,21 +55,21 @@ internal static class ImportWords
         (field, value) switch
         {
             (_, null) => null,
-            (Comparison.State, _) => MemberStates.LabelOf(value).In(language),
-            (Comparison.Ethnicity, _) => Ethnicities.LabelOf(value).In(language),
-            (Comparison.Cell or OrganisationMatching.Parent, _)
+            (LineComparison.State, _) => MemberStates.LabelOf(value).In(language),
+            (LineComparison.Ethnicity, _) => Ethnicities.LabelOf(value).In(language),
+            (LineComparison.Cell or OrganisationMatching.Parent, _)
                 when int.TryParse(value, CultureInfo.InvariantCulture, out var id) => directory
                 .LabelOf(new OrganisationId(id))
                 .In(language),
-            (Comparison.Sex, "male") => language.Say("nam", "male"),
-            (Comparison.Sex, "female") => language.Say("nữ", "female"),
+            (LineComparison.Sex, "male") => language.Say("nam", "male"),
+            (LineComparison.Sex, "female") => language.Say("nữ", "female"),
             (OrganisationMatching.Type, _) => OrganisationTypes.LabelOf(value).In(language),
             (OrganisationMatching.Kind, _) => OrganisationKinds.LabelOf(value).In(language),
             (OrganisationMatching.Area, "urban") => language.Say("đô thị", "urban"),
             (OrganisationMatching.Area, "rural") => language.Say("nông thôn", "rural"),
             (OrganisationMatching.Area, "mountain") => language.Say("miền núi", "mountainous"),
             (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, language))),
-            (Comparison.Mark, _) => Mark(value).In(language),
+            (LineComparison.Mark, _) => Mark(value).In(language),
             _ => value,
         };
 

@@ -51,10 +51,10 @@ internal sealed class MemberLineMatcher(
     /// <summary>A person cannot be entered if one of these fields is missing.</summary>
     private static readonly string[] RequiredFields =
     [
-        Comparison.Name,
-        Comparison.BirthDate,
-        Comparison.JoinDate,
-        Comparison.Cell,
+        LineComparison.Name,
+        LineComparison.BirthDate,
+        LineComparison.JoinDate,
+        LineComparison.Cell,
         "status",
     ];
     private static readonly Text CellOutOfReach = new(
@@ -321,7 +321,7 @@ internal sealed class MemberLineMatcher(
 
     private StagedLine Compare(IdentifiedLine line, StagedLine staged, FoundInRegister known, string? chosen)
     {
-        var compared = Comparison.Compare(
+        var compared = LineComparison.Compare(
             line.Listed,
             line.Personal != 0,
             known.Known,
@@ -350,7 +350,7 @@ internal sealed class MemberLineMatcher(
             return WithState(line, staged, RowState.Error, CellOutOfReach);
         if (rules.FaultsOf(known.Known.Record, record).FirstOrDefault() is { } fault)
             return WithState(line, staged, RowState.Error, fault.Sentence);
-        var card = compared.Changes.Any(change => change.Field is Comparison.CardNumber or Comparison.PersonalId);
+        var card = compared.Changes.Any(change => change.Field is LineComparison.CardNumber or LineComparison.PersonalId);
         return staged with
         {
             // A person who was removed by undoing an import comes back with the earlier record.

@@ -129,7 +129,7 @@ public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register
             .Select(person => new SeatView(place.Value, body.Body, person.Id.Value, person.Name, from, To: null));
         return new(
             $"{directory.Bodies.LabelOf(body.Body).In(context.Language)}, {context.OrganisationWithParents(place)}",
-            context.Organisation(Switchboard.UnitOf(place, directory, context.Today)),
+            context.Organisation(RolloutSwitches.UnitOf(place, directory, context.Today)),
             isEmpty,
             [.. seats]
         )

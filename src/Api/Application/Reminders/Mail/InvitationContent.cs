@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class InvitationContent
 {
-    public static MailContent Compose(InvitationMail invitation, MailContext context, IReadOnlyList<OpenStep> openSteps)
+    public static MailContent Compose(InvitationMail invitation, MailContext context, IReadOnlyList<WaitingStep> openSteps)
     {
         var meeting = invitation.Called;
         var day = meeting.On.Describe(context.Language);
@@ -42,7 +42,7 @@ internal static class InvitationContent
         };
     }
 
-    private static string[] AgendaOf(MeetingCalled called, MailContext context, IReadOnlyList<OpenStep> openSteps) =>
+    private static string[] AgendaOf(MeetingCalled called, MailContext context, IReadOnlyList<WaitingStep> openSteps) =>
         context.IsRestricted || called.News == MeetingNews.CalledOff
             ? []
             : PublicAgenda.Build(called, context.Case, openSteps, context.ReferenceData.Definitions, context.Language);

@@ -29,7 +29,7 @@ internal static class PublicAgenda
     public static string[] Build(
         MeetingCalled called,
         CaseState @case,
-        IEnumerable<OpenStep> openSteps,
+        IEnumerable<WaitingStep> openSteps,
         DefinitionCatalogue definitions,
         Language language
     )
@@ -52,7 +52,7 @@ internal static class PublicAgenda
     }
 
     /// <summary>Returns null if the work is restricted, or does not wait for this meeting.</summary>
-    private static Text? BusinessOf(OpenStep open, Meeting meeting, DefinitionCatalogue definitions)
+    private static Text? BusinessOf(WaitingStep open, Meeting meeting, DefinitionCatalogue definitions)
     {
         var definition = definitions.Find(open.DefinitionVersion);
         if (definition?.Nodes.GetValueOrDefault(open.Step) is not HumanStep step)

@@ -46,7 +46,7 @@ internal sealed class LimitWarnings
     private OrganisationDirectory Tree => referenceData.Directory;
 
     /// <summary>Returns the limits that the reader answers for. In a brief, the most urgent ones of lower units follow.</summary>
-    public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ToldLine> told)
+    public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ReportedDeadline> told)
     {
         var toldOn = told.Where(line => line.Consequence == Consequence.DueSoon)
             .ToDictionary(line => (line.Case, line.Deadline, line.Due), line => (DateOnly?)line.On);

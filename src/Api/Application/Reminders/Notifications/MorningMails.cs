@@ -136,7 +136,7 @@ public sealed class MorningMails(
             var rhythm = RhythmOf(person);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
             var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
-            ToldLine[] told = [.. OnlySent(mailed[person], unsent[person])];
+            ReportedDeadline[] told = [.. OnlySent(mailed[person], unsent[person])];
             var reader = new MorningRecipient(concerned, rhythm, today)
             {
                 Lines = Digest.Lines(board.For(concerned), told, today, dueSoonDays),
@@ -227,7 +227,7 @@ public sealed class MorningMails(
     }
 
     /// <summary>Keeps only the reported lines whose email has really been sent.</summary>
-    private static IEnumerable<ToldLine> OnlySent(IEnumerable<ToldLine> mailed, IEnumerable<OutboxMail> unsent) =>
+    private static IEnumerable<ReportedDeadline> OnlySent(IEnumerable<ReportedDeadline> mailed, IEnumerable<OutboxMail> unsent) =>
         unsent.Select(mail => (DateOnly?)mail.QueuedAt.Day).Min() is { } first
             ? mailed.Where(line => line.On < first)
             : mailed;

@@ -104,16 +104,16 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
     }
 
     /// <summary>An email lists everything that is late, so all of it is repeated together a week later.</summary>
-    public IEnumerable<ToldLine> MailedLines() =>
+    public IEnumerable<ReportedDeadline> MailedLines() =>
         from line in Lines
         where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
-        select new ToldLine(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);
+        select new ReportedDeadline(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);
 
-    public IEnumerable<ToldLine> MailedWarnings() =>
+    public IEnumerable<ReportedDeadline> MailedWarnings() =>
         from warning in Warnings
         where warning.IsNews
         let line = warning.Line
-        select new ToldLine(line.Case, line.Deadline, Consequence.DueSoon, line.Risk.Limit.Due, Today);
+        select new ReportedDeadline(line.Case, line.Deadline, Consequence.DueSoon, line.Risk.Limit.Due, Today);
 
     /// <summary>A reader of the brief learns there about other people's work, and about work that has long been late.</summary>
     private bool IsNews(DigestLine line)

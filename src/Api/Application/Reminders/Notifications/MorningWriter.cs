@@ -171,11 +171,11 @@ public sealed class MorningWriter(
     {
         var person = news.Context.Person;
         var posts = news.Context.ReferenceData.Directory.PostsOf(person, now.Day);
-        Knower[] accessList = [.. news.Case.Circle?.Values ?? []];
-        var isInvolved = accessList.Any(row => row.Person == person && row.As == Knower.Involved);
+        AccessGrant[] accessList = [.. news.Case.Circle?.Values ?? []];
+        var isInvolved = accessList.Any(row => row.Person == person && row.As == AccessGrant.Involved);
         return !isInvolved && accessList.Any(row => row.KnowsAt(now) && (row.Person == person || IsOwnPost(row)));
 
-        bool IsOwnPost(Knower row) =>
+        bool IsOwnPost(AccessGrant row) =>
             row.Person is null && posts.Any(post => post.Role == row.Role && post.Organisation == row.Organisation);
     }
 

@@ -83,11 +83,11 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
         }
         return halfYears;
 
-        string Words(ToldFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(minGroupSize));
+        string Words(PublishedFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(minGroupSize));
     }
 
     /// <summary>Hides a single count if it is small enough to identify a person.</summary>
-    internal static ToldFigure Masked(int count, int minGroupSize)
+    internal static PublishedFigure Masked(int count, int minGroupSize)
     {
         int[] row = [count];
         return SmallGroups.Tell([row], minGroupSize).Total;

@@ -167,7 +167,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         };
 
     private static bool MaySeeSanctions(OrganisationId unit, ViewContext context) =>
-        context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing;
+        context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionVisibility.Nothing;
 
     private static FigureLineView NotInUseView(FigureLine line, ViewContext context) =>
         new(

@@ -7,7 +7,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>Writes a unit's weekly brief from its figures of now and of the week before.</summary>
-internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
+internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWeek)
 {
     public const int MaxNeeds = 3;
 

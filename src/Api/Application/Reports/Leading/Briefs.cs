@@ -94,6 +94,6 @@ public sealed class Briefs(
         }
     }
 
-    private async Task<BriefWriter> WriterAsync(Situation situation) =>
+    private async Task<BriefWriter> WriterAsync(CommitteeStatus situation) =>
         new(situation, await weeks.BeforeAsync(situation.Top.Unit, Weeks.MondayOf(situation.Top.Context.Today)));
 }

@@ -20,7 +20,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         var matching =
             typed.Prefix.Length == 0
                 ? prefixes
-                : prefixes.Where(prefix => Folded.Fold(prefix) == Folded.Fold(typed.Prefix));
+                : prefixes.Where(prefix => TextFolding.Fold(prefix) == TextFolding.Fold(typed.Prefix));
         return [.. matching.Append(typed.Prefix).Select(prefix => $"{prefix} {typed.Rest}")];
     }
 

@@ -37,7 +37,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
         ];
     }
 
-    private SearchHit HitOf(NumberedPaper paper, ViewContext context)
+    private SearchHit HitOf(FoundPaper paper, ViewContext context)
     {
         var row = paper.Row;
         var number = PaperNumbers.FormatInFull(row.Number, row.Series);

@@ -212,11 +212,11 @@ public sealed class SearchQueries(
         var places = reading.PathsIn(context);
         // SQLite reads synchronously on the calling thread
         var found = await Task.Run(() => names.FindAsync(scope, reading.What, places, HitGroup.MaxHits + 1));
-        var ending = $" {Folded.Fold(reading.What)}";
+        var ending = $" {TextFolding.Fold(reading.What)}";
         return
         [
             .. found
-                .OrderByDescending(member => $" {Folded.Fold(member.Name)}".EndsWith(ending, StringComparison.Ordinal))
+                .OrderByDescending(member => $" {TextFolding.Fold(member.Name)}".EndsWith(ending, StringComparison.Ordinal))
                 .ThenByDescending(member => member.Name.Contains(reading.What, StringComparison.OrdinalIgnoreCase)),
         ];
     }
@@ -279,7 +279,7 @@ public sealed class SearchQueries(
 
     private static IEnumerable<SearchHit> PagesOf(HitKind kind, Reading reading, ParsedSearch search)
     {
-        var phrase = Folded.Fold(reading.What);
+        var phrase = TextFolding.Fold(reading.What);
         var isPhrase = phrase.Contains(' ', StringComparison.Ordinal);
         return from page in search.Request.Pages
             where page.Kind == kind

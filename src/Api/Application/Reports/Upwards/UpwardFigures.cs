@@ -156,7 +156,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
     {
         if (line.Figure.Id != Figure.Disciplined)
             return !context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
-        if (context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing)
+        if (context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionVisibility.Nothing)
             return true;
         var least = context.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today, context.Province).Count;
         return unit == context.Organisations.Root

@@ -50,7 +50,7 @@ public sealed class EarlierRegulations(
             return false;
         if (isReady)
         {
-            var own = new OwnEdition(regulation.Edition, ReplacedBy(regulation));
+            var own = new UploadedEdition(regulation.Edition, ReplacedBy(regulation));
             calls =
             [
                 .. calls,

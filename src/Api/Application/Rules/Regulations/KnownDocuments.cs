@@ -15,7 +15,7 @@ internal static class KnownDocuments
             .OfType<LegalBasis>()
             .ToArray();
         var successors = cited.Select(basis => data.Rules.Regulations.Replacing(basis, today));
-        var replaced = OwnEdition.List(data.Overrides).Select(history => history.Latest.Replaces);
+        var replaced = UploadedEdition.List(data.Overrides).Select(history => history.Latest.Replaces);
         var editions = data
             .Regulations.Select(uploaded => uploaded.Edition)
             .Concat(successors.Concat(replaced).OfType<Generation>());

@@ -5,7 +5,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -104,7 +104,7 @@ public sealed class Reassessments(
     /// <summary>Judges by an override that is not stored yet.</summary>
     internal Task<ReassessmentView> PreviewAsync(
         Viewer viewer,
-        OwnEntry entry,
+        OverrideEntry entry,
         Language language,
         CancellationToken cancel
     ) =>
@@ -124,7 +124,7 @@ public sealed class Reassessments(
             return data.Rules.Knows(rule) ? new(data, [rule], ReferenceData.UnknownFounding) : null;
         if (data.Regulations.FirstOrDefault(uploaded => uploaded.Id == regulation) is not { } text)
             return null;
-        var citing = data.Overrides.Entries.Where(entry => entry.Kind == OwnKinds.Rule && text.Name.Is(entry.Basis));
+        var citing = data.Overrides.Entries.Where(entry => entry.Kind == OverrideKinds.Rule && text.Name.Is(entry.Basis));
         return new(data, [.. citing.Select(RuleOf)], text.Edition.FirstDay);
     }
 
@@ -160,7 +160,7 @@ public sealed class Reassessments(
         var procedures = new HashSet<string>();
         foreach (var rule in question.Rules)
             procedures.UnionWith(
-                (await uses.ListAsync(OwnKinds.Find(OwnKinds.Rule)!, rule, cancel)).Select(use => use.Definition.Id)
+                (await uses.ListAsync(OverrideKinds.Find(OverrideKinds.Rule)!, rule, cancel)).Select(use => use.Definition.Id)
             );
         return await store.CandidatesAsync(viewer.ForReads(), [.. procedures], question.From, cancel);
     }
@@ -185,5 +185,5 @@ public sealed class Reassessments(
             yield return AffectedCaseViews.Build(found, finding, context);
     }
 
-    private static string RuleOf(OwnEntry entry) => OwnKinds.Find(entry.Kind)!.CountsBy(entry.Key)!;
+    private static string RuleOf(OverrideEntry entry) => OverrideKinds.Find(entry.Kind)!.CountsBy(entry.Key)!;
 }

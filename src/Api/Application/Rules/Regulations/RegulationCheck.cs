@@ -2,7 +2,7 @@ using Procedures.Api.Application.Rules.Regulations.Matching;
 using Procedures.Api.Application.Rules.Regulations.Texts;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules.Regulations;
@@ -22,7 +22,7 @@ internal sealed record RegulationCheck(
 }
 
 /// <summary>A value as it is on the first day on which the regulation concerns it.</summary>
-internal sealed record CheckedValue(OwnThing Thing, Stretch Held, DateOnly From, RuleValue Rule, SoughtValue Sought)
+internal sealed record CheckedValue(OverridableItem Thing, ContentPeriod Held, DateOnly From, RuleValue Rule, SoughtValue Sought)
 {
     public const string Confirmed = "confirmed",
         Changed = "changed",

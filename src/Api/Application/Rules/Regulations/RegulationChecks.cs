@@ -2,7 +2,7 @@ using Procedures.Api.Application.Rules.Regulations.Matching;
 using Procedures.Api.Application.Rules.Regulations.Texts;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Steps;
 
@@ -96,17 +96,17 @@ public sealed class RegulationChecks(
     private static IEnumerable<CheckedValue> ValuesOf(StoredRegulation regulation, ReferenceData data)
     {
         var firstDay = regulation.Edition.FirstDay;
-        foreach (var thing in data.ContextOn(firstDay).All(OwnKinds.Find(OwnKinds.Rule)!))
+        foreach (var item in data.ContextOn(firstDay).All(OverrideKinds.Find(OverrideKinds.Rule)!))
         {
-            var held = thing.Shown(firstDay);
+            var held = item.Shown(firstDay);
             var from = held.From > firstDay ? held.From.Value : firstDay;
             // a province's own value has the key "id@province"
-            var province = thing.Key.Split('@').ElementAtOrDefault(1);
-            if (!held.Covers(from) || !data.Rules.TryAt(thing.Kind.CountsBy(thing.Key)!, from, out var rule, province))
+            var province = item.Key.Split('@').ElementAtOrDefault(1);
+            if (!held.Covers(from) || !data.Rules.TryAt(item.Kind.CountsBy(item.Key)!, from, out var rule, province))
                 continue;
             var quantity = RuleQuantities.Read(rule);
             if (data.IsEditionOf(regulation, held.Basis) || (held.Basis is null && quantity is not null))
-                yield return new(thing, held, from, rule, new(rule.Vi, quantity, held.Basis?.Article));
+                yield return new(item, held, from, rule, new(rule.Vi, quantity, held.Basis?.Article));
         }
     }
 
@@ -142,7 +142,7 @@ public sealed class RegulationChecks(
     {
         var dayBefore = regulation.Edition.FirstDay.AddDays(-1);
         return value.Thing.On(dayBefore) is { Entry: not null, Basis: { } basis } held
-            && OwnEdition.List(data.Overrides).Any(own => own.Key == regulation.Id && own.WasCalled(Generation.FromBasis(basis)))
+            && UploadedEdition.List(data.Overrides).Any(own => own.Key == regulation.Id && own.WasCalled(Generation.FromBasis(basis)))
             && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 
@@ -151,8 +151,8 @@ public sealed class RegulationChecks(
     {
         var name = DocumentName.From(value.Held.Basis!);
         var others = data.Overrides.Entries.Where(entry => entry.Key == value.Thing.Key && !name.Is(entry.Basis));
-        var before = OwnThing
-            .Find(value.Thing.Kind, value.Thing.Key, data.Shipped, OwnLayer.Empty.With(others))
+        var before = OverridableItem
+            .Find(value.Thing.Kind, value.Thing.Key, data.Shipped, OverrideSet.Empty.With(others))
             ?.On(value.From);
         return before is not null && JsonElement.DeepEquals(before.Content, value.Held.Content)
             ? CheckedValue.Confirmed

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -80,7 +80,7 @@ public sealed class RegulationDecisions(
         if (decisions.Length == 0)
             return NoneChosen;
 
-        var entries = new List<OwnEntry>();
+        var entries = new List<OverrideEntry>();
         foreach (var decision in decisions)
         {
             if (
@@ -103,7 +103,7 @@ public sealed class RegulationDecisions(
     }
 
     /// <summary>The override that a decision would store.</summary>
-    internal Result<OwnEntry> EntryOf(Viewer viewer, RegulationCheck check, CheckedValue value, ValueDecision decision)
+    internal Result<OverrideEntry> EntryOf(Viewer viewer, RegulationCheck check, CheckedValue value, ValueDecision decision)
     {
         if (decision.Decision is not (ValueDecision.Confirm or ValueDecision.Take))
             return UnknownDecision;
@@ -125,7 +125,7 @@ public sealed class RegulationDecisions(
         var basis = check.Regulation.Edition.AsBasis(article);
         var change = differs ? $"đổi {value.Sought.Quantity!.Words.Vi} thành {stated!.Words.Vi}" : "giá trị không đổi";
         var number = referenceData.Current.Overrides.Last + 1;
-        var entry = new OwnEntry(
+        var entry = new OverrideEntry(
             number,
             value.Thing.Kind.Id,
             value.Thing.Key,
@@ -159,7 +159,7 @@ public sealed class RegulationDecisions(
         if (!RuleQuantities.TrySet(typed, value.Rule, stated))
             return null;
         RuleQuantities.Reword(typed, value.Rule, stated);
-        var form = OwnForm.Read(
+        var form = StandaloneForm.Read(
             kind.Form(key, current, context),
             JsonSerializer.SerializeToElement(typed),
             clock.Today
@@ -170,13 +170,13 @@ public sealed class RegulationDecisions(
     /// <summary>The override also covers later days that only carried the old text forward. It ends where a newer source begins.</summary>
     private static DateOnly? LastDayOf(CheckedValue value, DateOnly issued)
     {
-        var newer = value.Thing.Laid.FirstOrDefault(stretch =>
-            stretch.From > value.From && stretch.Basis?.Date > issued
+        var newer = value.Thing.Laid.FirstOrDefault(period =>
+            period.From > value.From && period.Basis?.Date > issued
         );
         return newer?.From?.AddDays(-1) ?? value.Thing.Laid[^1].To;
     }
 
-    private static bool IsStored(OwnEntry entry, Stretch held) =>
+    private static bool IsStored(OverrideEntry entry, ContentPeriod held) =>
         held is { Entry: not null, State: Confidence.Confirmed }
         && held.Basis == entry.Basis
         && JsonElement.DeepEquals(held.Content, entry.Content!.Value);

@@ -163,7 +163,7 @@ public sealed class RegulationUploads(
         ITransaction transaction,
         Viewer viewer,
         StoredRegulation regulation,
-        OwnEdition described,
+        UploadedEdition described,
         RegulationContent content
     )
     {
@@ -226,7 +226,7 @@ public sealed class RegulationUploads(
             request.Issuer ?? stored.Edition.Issuer
         );
 
-    private static StoredRegulation RowOf(string id, OwnEdition described) =>
+    private static StoredRegulation RowOf(string id, UploadedEdition described) =>
         new(id, described.Edition, described.Replaces is { } replaced ? new(replaced.Number, replaced.Date) : null);
 
     private static string Describe(StoredRegulation regulation)
@@ -258,7 +258,7 @@ public sealed class RegulationUploads(
         return bytes.Length <= files.MaxBytes ? bytes.ToArray() : null;
     }
 
-    private OwnEdition? Read(RegulationRequest request, FieldErrors errors)
+    private UploadedEdition? Read(RegulationRequest request, FieldErrors errors)
     {
         var known = Replaceable();
         var number = Required(

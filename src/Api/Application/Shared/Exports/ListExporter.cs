@@ -158,7 +158,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     }
 
     /// <summary>For the name of a file: "chi-bo-thon-2".</summary>
-    private static string Slug(string words) => NotInNames().Replace(Folded.Fold(words), "-").Trim('-');
+    private static string Slug(string words) => NotInNames().Replace(TextFolding.Fold(words), "-").Trim('-');
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
     private static partial Regex NotInNames();

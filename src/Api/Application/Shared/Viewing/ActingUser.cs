@@ -3,7 +3,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 /// <summary>The user who acts: an administrator, a person acting for themselves, or the server's command line (no person).</summary>
 public sealed record ActingUser(PersonId? Person, string Name, bool Administrator)
 {
-    internal Approval? Approval { get; init; }
+    internal SecondPersonApproval? Approval { get; init; }
 
     internal bool IsUnconfirmed { get; init; }
 

@@ -41,7 +41,7 @@ public sealed record ViewContext(
 
     /// <summary>Where each procedure is in use. In a simulation, all are in use everywhere.</summary>
     public ProcedureUse InUse { get; init; } =
-        new(Switchboard.Untouched, firstDays: [], DefinitionCatalogue.Empty, Organisations);
+        new(RolloutSwitches.Untouched, firstDays: [], DefinitionCatalogue.Empty, Organisations);
 
     /// <summary>The province whose own rule values apply.</summary>
     public string? Province { get; init; }

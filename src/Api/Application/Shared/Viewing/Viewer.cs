@@ -102,7 +102,7 @@ public sealed record Viewer(
     public bool HasRecoveryAddress { get; init; }
 
     /// <summary>Set while a second person's approval runs an act in this viewer's name.</summary>
-    internal Approval? Approval { get; init; }
+    internal SecondPersonApproval? Approval { get; init; }
 
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
     public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
@@ -158,8 +158,8 @@ public sealed record Viewer(
     }
 
     /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may see.</summary>
-    public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
-        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Compute(place, Person, directory, today);
+    public SanctionVisibility SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
+        IsUnconfirmed ? SanctionVisibility.Nothing : SanctionRights.Compute(place, Person, directory, today);
 
     internal Viewer WithoutAdministration() =>
         this with

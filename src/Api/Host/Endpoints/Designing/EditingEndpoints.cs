@@ -100,12 +100,12 @@ internal static class EditingEndpoints
     {
         var directory = referenceData.Current.Directory;
         var context = views.Context(caller.Viewer, caller.Language);
-        var words = Folded.Fold(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = TextFolding.Fold(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = directory
             .WithinAt(directory.Root, context.Today)
             .Where(id =>
                 words.Length == 0
-                || Folded.Fold($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
+                || TextFolding.Fold($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
                     && words.All(word => name.Contains(word, StringComparison.Ordinal))
             );
         var (page, next) = OrganisationQueries.PageAfter(found, cursor, PageSize, directory, context.Today);
@@ -203,7 +203,7 @@ internal static class EditingEndpoints
     )
     {
         var current = referenceData.Current;
-        var (preview, refusal) = TriedDeadline.Try(
+        var (preview, refusal) = SampleDeadline.Try(
             JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web),
             request.Start ?? clock.Today,
             request.Given ?? ImmutableSortedDictionary<string, JsonElement>.Empty,

@@ -63,7 +63,7 @@ internal static partial class PaperFiles
     }
 
     private static string NameOf(string title) =>
-        NotInNames().Replace(Folded.Fold(title), "-").Trim('-') is { Length: > 0 } name
+        NotInNames().Replace(TextFolding.Fold(title), "-").Trim('-') is { Length: > 0 } name
             ? Spelling.Cut(name, 100)
             : "van-ban";
 

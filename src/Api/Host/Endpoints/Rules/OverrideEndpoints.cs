@@ -9,7 +9,7 @@ using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
-using Procedures.Own;
+using Procedures.Overrides;
 
 namespace Procedures.Api.Host.Endpoints.Rules;
 
@@ -100,7 +100,7 @@ internal static class OverrideEndpoints
         ViewContexts views,
         CaseClock clock
     ) =>
-        OwnKinds.Find(kind) is { } known && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
+        OverrideKinds.Find(kind) is { } known && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
             ? TypedResults.Ok(
                 new OverrideFormView(
                     OverrideFields.Build(fields, filled, views.Context(caller.Viewer, caller.Language)),

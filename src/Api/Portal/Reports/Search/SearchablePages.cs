@@ -11,7 +11,7 @@ namespace Procedures.Api.Portal.Reports.Search;
 /// <summary>What the portal itself adds to the search: its pages and actions, the guide, and the situations that need no case.</summary>
 internal static class SearchablePages
 {
-    private static readonly string[] GuideTexts = [.. Guides.Parts.Select(part => Folded.Fold(part.Words))];
+    private static readonly string[] GuideTexts = [.. Guides.Parts.Select(part => TextFolding.Fold(part.Words))];
 
     private static readonly Entry[] OfEverybody =
     [

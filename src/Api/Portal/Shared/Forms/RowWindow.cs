@@ -46,11 +46,11 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
 
     private static RowWindow Search(FieldView list, string words)
     {
-        var wanted = Folded.Fold(words.Trim());
+        var wanted = TextFolding.Fold(words.Trim());
         var found =
             from row in list.Value!.Value.EnumerateArray().Index()
             let cells = list.Fields!.Select(column =>
-                    Folded.Fold(CellWords.Describe(column, row.Item.Property(column.Id), Language.Vietnamese))
+                    TextFolding.Fold(CellWords.Describe(column, row.Item.Property(column.Id), Language.Vietnamese))
                 )
                 .ToArray()
             let isExact = cells.Contains(wanted) || $"{row.Index + 1}" == wanted

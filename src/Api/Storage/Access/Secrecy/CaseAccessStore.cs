@@ -24,7 +24,7 @@ public sealed class CaseAccessStore(IDatabase database)
     // the bodies that handle a case now; for a closed case, those that handled it at its end
     private const string Handling = $"""
         circle k join {CaseRows.ForSystem} c on c.id = k.case_id
-        where k.part not in ('{Knower.Asked}', '{Knower.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2:long))
+        where k.part not in ('{AccessGrant.Asked}', '{AccessGrant.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2:long))
         """;
     private static readonly Statement ReadPosts = new(
         $"select k.role, k.organisation from {Handling} and k.case_id = $1:case"
@@ -33,7 +33,7 @@ public sealed class CaseAccessStore(IDatabase database)
         $"""
         select distinct c.id, c.number, c.opened_at, c.closed_at, k.role from {Handling}
         and k.organisation = $1:int and c.{ByClass.NeedToKnow}
-        and not exists (select 1 from circle i where i.case_id = c.id and i.person in ($3:int, $4:int) and i.part = '{Knower.Involved}')
+        and not exists (select 1 from circle i where i.case_id = c.id and i.person in ($3:int, $4:int) and i.part = '{AccessGrant.Involved}')
         """
     );
     private static readonly Statement ReadPath = new(
@@ -48,11 +48,11 @@ public sealed class CaseAccessStore(IDatabase database)
     );
 
     /// <summary>Every past and present row of the access list, newest first. Some rows exclude an involved person.</summary>
-    public async Task<ImmutableArray<Knower>> PeopleAsync(CaseId id, CancellationToken cancel = default) =>
+    public async Task<ImmutableArray<AccessGrant>> PeopleAsync(CaseId id, CancellationToken cancel = default) =>
         [
             .. await database.ListAsync(
                 ReadAccessList.With(id),
-                row => new Knower(
+                row => new AccessGrant(
                     row.Int(0),
                     row.RevealedPersonOrNull(1),
                     row.DecryptedText(2),

@@ -75,13 +75,13 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     public static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
 
     /// <summary>Checks whether a row of a case's access list admits the reader: by name, or through a personnel or inspection post.</summary>
-    internal bool Matches(Knower row) =>
+    internal bool Matches(AccessGrant row) =>
         !HidesRestricted
         && row.KnowsAt(Now)
         && (
             row.Person is { } person
                 ? person == Person && !LostPosts.Contains((row.Role, row.Organisation))
-                : (row.As == Knower.Keeps ? BoardUnits : InspectionUnits).Contains(row.Organisation)
+                : (row.As == AccessGrant.Keeps ? BoardUnits : InspectionUnits).Contains(row.Organisation)
         );
 
     /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
@@ -97,8 +97,8 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     internal bool SeesEverywhere => UnitPaths.Contains(OrganisationDirectory.Everywhere);
 
     /// <summary>Which sanctions of a cell's members, or of an organisation, the reader may know.</summary>
-    public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
-        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Compute(place, Person, directory, today);
+    public SanctionVisibility SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
+        IsUnconfirmed ? SanctionVisibility.Nothing : SanctionRights.Compute(place, Person, directory, today);
 
     public bool Covers(string unitPath) => UnitPaths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
 }

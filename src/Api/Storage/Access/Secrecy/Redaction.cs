@@ -261,7 +261,7 @@ internal sealed class Redaction
             DeadlineEnded e => secretDeadlines.Contains(e.Deadline) ? null : e,
             Reminded e => secretDeadlines.Contains(e.Deadline) ? null : e,
             NoticeSent e => secrets.HasStep(e.Step) ? null : e,
-            TalkEvent e => secrets.HasStep(e.Question.Step) ? null : e,
+            ColleagueEvent e => secrets.HasStep(e.Question.Step) ? null : e,
             // another version of the workflow may make a sent value secret
             DataSent e => secrets.HasStep(e.Step) ? null : e with { Values = EmptyData },
             MeetingCalled e => secrets.HasStep(e.Step) ? null : e,
@@ -284,7 +284,7 @@ internal sealed class Redaction
             Disclosed e => e.Steps.Where(step => !secrets.HasStep(step)).ToImmutableArray() is { IsEmpty: false } open
                 ? new Disclosed(open)
                 : null,
-            CircleChanged => null,
+            AccessListChanged => null,
             CaseOpened e => e with { Dossier = [.. e.Dossier.Where(code => !secrets.HasPaper(code))] },
             CaseMigrated e => e with
             {

@@ -201,7 +201,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             StepStatements.PutPerson.With(
                 id,
                 name,
-                Folded.Fold(name),
+                TextFolding.Fold(name),
                 NameOrder.GetKey(name),
                 null,
                 MemberStates.Out,
@@ -228,7 +228,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                 province.Code,
                 province.Name,
                 province.NameEn,
-                Folded.Fold($"{province.Name} {province.NameEn} {province.Code}"),
+                TextFolding.Fold($"{province.Name} {province.NameEn} {province.Code}"),
                 province.Founded
             )
         );

@@ -84,8 +84,8 @@ public sealed class UserStore(
         if (filter.Enabled is { } enabled)
             rows = rows.Where(row => row.Account.Enabled == enabled);
         if (filter.Within is { } units)
-            rows = rows.Where(Gate.WithinAny<PersonWithAccount>(units, row => row.Person.UnitPath));
-        if (Folded.Fold(filter.Words).Length > 0)
+            rows = rows.Where(AccessFilter.WithinAny<PersonWithAccount>(units, row => row.Person.UnitPath));
+        if (TextFolding.Fold(filter.Words).Length > 0)
         {
             var (organisations, people) = await MatchOrganisationsAsync(filter.Words!, cancel);
             var named = rows.Matching(filter.Words, row => row.Person.Search + " " + row.Account.UserName)

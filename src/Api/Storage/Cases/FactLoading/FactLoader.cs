@@ -148,7 +148,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             KeptRecordsFact records => await KeptRecordQueries.KeptAsync(read, records, now.Day, now),
             ScopeFact scope => await ScopeAsync(scope),
             LaunchedFact launched => await LaunchedAsync(launched),
-            RelatedFact related => await RelatedCases.ReadAsync(read, related),
+            RelatedFact related => await RelatedCaseLoader.ReadAsync(read, related),
             CaseTallyFact tally => await CaseTallies.ReadAsync(read, tally),
             OverdueFact overdue => await CaseTallies.ReadAsync(read, overdue),
             HistoryFact => (await EntriesAsync(int.MaxValue)).ToImmutableArray(),

@@ -67,7 +67,7 @@ internal static class FactQueries
             else if (HistoryOwnerOf(key) is { } person)
                 found[key] = FromHistory(key, historyOf[person], now);
         if (related.Length > 0)
-            foreach (var (fact, cases) in related.Zip(await RelatedCases.ReadManyAsync(read, related)))
+            foreach (var (fact, cases) in related.Zip(await RelatedCaseLoader.ReadManyAsync(read, related)))
                 found.Add(fact, cases);
         return found;
     }

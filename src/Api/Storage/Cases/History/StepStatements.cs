@@ -363,7 +363,7 @@ internal static class StepStatements
     public static readonly Statement ReadRestricted = new(
         $"""
         select id from {CaseRows.ForSystem} c where subject_person = $1:int and {ByClass.NeedToKnow} and closed_at is null
-        and not exists (select 1 from circle k where k.case_id = c.id and k.part = '{Knower.Keeps}')
+        and not exists (select 1 from circle k where k.case_id = c.id and k.part = '{AccessGrant.Keeps}')
         """
     );
 

@@ -43,7 +43,7 @@ internal static class CaseAccessStatements
     private static readonly Statement ClearDoneBy = new("update work_items set done_by = null where case_id = $1:case");
 
     private static readonly Statement RenameInvolved = new(
-        $"update circle set person = $3:int where case_id = $1:case and person = $2:int and part = '{Knower.Involved}'"
+        $"update circle set person = $3:int where case_id = $1:case and person = $2:int and part = '{AccessGrant.Involved}'"
     );
 
     public static IEnumerable<Call> BuildCalls(CaseState after, ProjectedRows rows, DataCipher cipher)
@@ -53,7 +53,7 @@ internal static class CaseAccessStatements
             yield return PutGrant.With(
                 row.CaseId,
                 row.Number,
-                row is { Part: Knower.Involved, Person: { } involved } ? Stored(involved, after, cipher) : row.Person,
+                row is { Part: AccessGrant.Involved, Person: { } involved } ? Stored(involved, after, cipher) : row.Person,
                 cipher.Encrypt(row.Name),
                 row.Role,
                 row.Organisation,
@@ -78,7 +78,7 @@ internal static class CaseAccessStatements
         if (!cipher.IsOn || before.Circle is null || before.Class.IsNeedToKnow() == after.Class.IsNeedToKnow())
             return [];
         return before
-            .Circle.Values.Where(row => row.As == Knower.Involved)
+            .Circle.Values.Where(row => row.As == AccessGrant.Involved)
             .Select(row => row.Person)
             .OfType<PersonId>()
             .Select(person =>
@@ -92,7 +92,7 @@ internal static class CaseAccessStatements
     /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="Exists"/>.</summary>
     public static string PostsOf(ReadScope scope) =>
         string.Concat([
-            .. scope.InspectionUnits.Select(at => $"|{Knower.Inspects}{at}|"),
-            .. scope.BoardUnits.Select(at => $"|{Knower.Keeps}{at}|"),
+            .. scope.InspectionUnits.Select(at => $"|{AccessGrant.Inspects}{at}|"),
+            .. scope.BoardUnits.Select(at => $"|{AccessGrant.Keeps}{at}|"),
         ]);
 }

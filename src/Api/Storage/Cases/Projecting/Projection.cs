@@ -22,7 +22,7 @@ internal sealed record ProjectedRows(
 )
 {
     /// <summary>Who may know the case from now on, or no longer.</summary>
-    public ImmutableArray<KnowerRow> AccessGrants { get; init; } = [];
+    public ImmutableArray<AccessGrantRow> AccessGrants { get; init; } = [];
 
     /// <summary>The former assignees of work in a case with a circle. They keep no link to that work.</summary>
     public ImmutableArray<(int Item, PersonId Person)> FormerAssignees { get; init; } = [];
@@ -197,18 +197,18 @@ public static class Projection
     /// <summary>
     /// Returns the circle's rows that the entry changed. A removed row ends at the entry's time, unless it had expired earlier.
     /// </summary>
-    private static IEnumerable<KnowerRow> ProjectAccessGrants(CaseState? before, CaseState after, CaseEntry entry)
+    private static IEnumerable<AccessGrantRow> ProjectAccessGrants(CaseState? before, CaseState after, CaseEntry entry)
     {
-        var previous = before?.Circle ?? CircleChanged.NoCircle;
-        var circle = after.Circle ?? CircleChanged.NoCircle;
+        var previous = before?.Circle ?? AccessListChanged.NoCircle;
+        var circle = after.Circle ?? AccessListChanged.NoCircle;
         if (ReferenceEquals(previous, circle))
             yield break;
         foreach (var row in circle.Values)
             if (previous.GetValueOrDefault(row.Id) != row)
-                yield return KnowerRow.From(after.Id, row, row.Until);
+                yield return AccessGrantRow.From(after.Id, row, row.Until);
         foreach (var row in previous.Values)
             if (!circle.ContainsKey(row.Id))
-                yield return KnowerRow.From(
+                yield return AccessGrantRow.From(
                     after.Id,
                     row,
                     row.Until is { } expiry && expiry < entry.At ? expiry : entry.At
@@ -386,7 +386,7 @@ public static class Projection
     }
 
     public static IEnumerable<MailRow> Mails(CaseState after, CaseEntry entry, Definition? definition) =>
-        entry.Events.Any(@event => @event is Reminded or NoticeSent or MeetingCalled or TalkEvent)
+        entry.Events.Any(@event => @event is Reminded or NoticeSent or MeetingCalled or ColleagueEvent)
             ? entry.Events.SelectMany((@event, index) => Mails(after, entry, @event, index, definition))
             : [];
 
@@ -416,7 +416,7 @@ public static class Projection
             MeetingCalled called => called
                 .To.DistinctBy(to => to.Person)
                 .Select(to => RowOf(to, MailKinds.Invitation, called.Step, InvitationOf(called))),
-            QuestionAsked or QuestionAnswered => [MailOf((TalkEvent)@event, after, entry, definition)],
+            QuestionAsked or QuestionAnswered => [MailOf((ColleagueEvent)@event, after, entry, definition)],
             _ => [],
         };
 
@@ -436,7 +436,7 @@ public static class Projection
     }
 
     /// <summary>Returns the email that tells the colleague of a question, or the asker of its answer.</summary>
-    private static MailRow MailOf(TalkEvent talk, CaseState after, CaseEntry entry, Definition? definition)
+    private static MailRow MailOf(ColleagueEvent talk, CaseState after, CaseEntry entry, Definition? definition)
     {
         var question = talk.Question;
         var isAnswer = talk is QuestionAnswered;

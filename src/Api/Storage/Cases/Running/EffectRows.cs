@@ -26,7 +26,7 @@ internal static class EffectRows
         var dissolutions = new List<(OrganisationId From, DateOnly On)>();
         foreach (var effect in effects.OfType<TreeEffect>())
         {
-            var change = effect.Change(TreeLook.Create(tree, now));
+            var change = effect.Change(TreeContext.Create(tree, now));
             rows.AddRange(VoteBaseStore.Adding(VoteBaseChange.ListForSeats(change.Seats, tree), now));
             tree = tree.With(change);
             foreach (var organisation in change.Organisations)

@@ -55,7 +55,7 @@ internal static class Subjects
         var startOfMonth = new DateOnly(birth.Year, birth.Month, 1);
         var startOfYear = new DateOnly(birth.Year, 1, 1);
         var similar = await database.ListAsync(
-            StepStatements.FindApplicant.With(Folded.Fold(applicant.Name), birth, startOfMonth, startOfYear),
+            StepStatements.FindApplicant.With(TextFolding.Fold(applicant.Name), birth, startOfMonth, startOfYear),
             row => (row.Person(0), Name: row.Text(1), row.Organisation(2)),
             cancel
         );

@@ -237,13 +237,13 @@ public sealed class CampaignStore(IDatabase database)
         {
             var visible = db.CasesVisibleTo(scope);
             var subCasesInUnits = db.Set<SubCaseRow>()
-                .Where(Gate.WithinAny<SubCaseRow>(scope.UnitPaths, row => row.UnitPath));
+                .Where(AccessFilter.WithinAny<SubCaseRow>(scope.UnitPaths, row => row.UnitPath));
             rows = rows.Where(row =>
                 visible.Any(@case => @case.Id == row.CaseId)
                 || subCasesInUnits.Any(subCase => subCase.Parent == row.CaseId)
             );
         }
-        var casesWithAccess = Gate.CasesWithAccess(db, scope);
+        var casesWithAccess = AccessFilter.CasesWithAccess(db, scope);
         return await rows.OrderByDescending(row => row.LaunchedAt)
             .ThenByDescending(row => row.CaseId)
             .Select(row => new CampaignHead(

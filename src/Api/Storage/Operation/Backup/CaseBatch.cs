@@ -24,7 +24,7 @@ internal sealed class CaseAsStored(Row row)
     public CaseId Id { get; } = row.Case(7);
 
     public List<CaseEntry> History { get; } = [];
-    public CaseTables Tables { get; } = new();
+    public CaseRowSet Tables { get; } = new();
     public List<(byte[] Key, string? Period)> Openings { get; } = [];
 
     public List<IndexRow> Indexed { get; } = [];
@@ -138,7 +138,7 @@ internal static class CaseBatch
     public static Statement InRange(string table, string columns, string order = "") =>
         new($"select {columns}, case_id from {table} where case_id between $1:case and $2:case {order}");
 
-    private static CaseTables.Envelope EnvelopeOf(Row row) =>
+    private static CaseRowSet.Envelope EnvelopeOf(Row row) =>
         new(row.Text(1), (Confidentiality)row.Int(2), row.Person(3), row.Text(4), row.IntOrNull(5));
 
     /// <summary>The unit path is that of the case. A reorganisation may have rewritten it, and the entries do not record that.</summary>
@@ -177,7 +177,7 @@ internal static class CaseBatch
             Returned = row.Flag(6),
         };
 
-    private static KnowerRow ReadAccessGrant(CaseId id, Row row) =>
+    private static AccessGrantRow ReadAccessGrant(CaseId id, Row row) =>
         new()
         {
             CaseId = id,

@@ -51,7 +51,7 @@ internal sealed class NumberCarryover(LastingFacts restored, IReadOnlyList<Lasti
             .Add("paper_date", today)
             .Add("held_until", today)
             .Add("remark", UnconfirmedBooks.Remark)
-            .Add("search", Folded.Fold($"{paper["number"]} {UnconfirmedBooks.Remark}"));
+            .Add("search", TextFolding.Fold($"{paper["number"]} {UnconfirmedBooks.Remark}"));
 
     private static List<StoredRow> Missing(LastingFacts restored, IReadOnlyList<LastingFacts> later)
     {

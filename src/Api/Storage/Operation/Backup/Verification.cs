@@ -217,7 +217,7 @@ public sealed class Verification(
     private async Task<CaseState> ReplayAsync(CaseAsStored stored, VerifyTally findings, CancellationToken cancel)
     {
         var id = stored.Id;
-        var replayed = new CaseTables();
+        var replayed = new CaseRowSet();
         CaseState? state = null;
         foreach (var entry in stored.History)
         {

@@ -43,7 +43,7 @@ internal static class PersonalColumns
         new("circle", "person", Int, OfAccessGrant)
         {
             Filter =
-                $"part = '{Knower.Involved}' and (person < 0 or exists (select 1 from {CaseRows.ForSystem} c where c.id = case_id and c.{ByClass.NeedToKnow}))",
+                $"part = '{AccessGrant.Involved}' and (person < 0 or exists (select 1 from {CaseRows.ForSystem} c where c.id = case_id and c.{ByClass.NeedToKnow}))",
             Rewrite = Alias,
         },
         new("circle", "name", Str, OfAccessGrant),

@@ -75,7 +75,7 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
         var found = holders.SelectMany(people => people).ToList();
         Query[] queries =
         [
-            .. ByName.BuildQueries(lines.Select(line => Folded.Fold(line.Name)).Where(soughtNames.Add), Add),
+            .. ByName.BuildQueries(lines.Select(line => TextFolding.Fold(line.Name)).Where(soughtNames.Add), Add),
             .. ByPersonalKey.BuildQueries(lines.Select(line => line.Keys.Personal).Where(key => key != 0), Add),
             .. ByCardKey.BuildQueries(lines.Select(line => line.Keys.Card).Where(key => key != 0), Add),
         ];

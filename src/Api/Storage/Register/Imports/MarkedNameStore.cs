@@ -15,7 +15,7 @@ public sealed class MarkedNameStore(IDatabase database)
     {
         await using var db = database.Open();
         return await db
-            .Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
+            .Persons.Where(AccessFilter.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
             .Where(PersonRow.IsMember)
             // the search column has the same letters without their marks
             .Where(row => row.Name.Length > row.Search.Length)

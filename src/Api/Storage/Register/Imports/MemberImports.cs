@@ -137,7 +137,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 await transaction.WriteAsync([ImportStatements.Keep.With(import.Number, row.Number)]);
                 continue;
             }
-            var email = row.Remarks.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
+            var email = row.Remarks.Changes.FirstOrDefault(change => change.Field == LineComparison.Email);
             await transaction.WriteAsync([
                 .. RegisterRows.BuildCalls(found.History, rows, directory, now),
                 .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)],

@@ -35,7 +35,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
             card,
             memberNumber is null ? 0 : UnkeyedHash(SameWords.Normalize(memberNumber)),
             UnkeyedHash(SameWords.Normalize(name)),
-            UnkeyedHash(Folded.Fold(name)),
+            UnkeyedHash(TextFolding.Fold(name)),
             born
         );
 

@@ -26,7 +26,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
         ("post", Str, line => line.Post),
         ("post_at", Int, line => line.PostAt),
         ("post_words", Str, line => line.PostWords),
-        ("search", Str, line => line.Record is null ? null : Folded.Fold(line.Record.Name)),
+        ("search", Str, line => line.Record is null ? null : TextFolding.Fold(line.Record.Name)),
         ("sorted", Str, line => line.Record is null ? null : NameOrder.GetKey(line.Record.Name)),
         ("birth_date", Day, line => line.Record?.BirthDate),
         ("birth_known", Int, line => line.Record?.BirthKnown),

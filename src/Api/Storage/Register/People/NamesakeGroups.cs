@@ -63,7 +63,7 @@ public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, Namesake
         if (before is not null && DetailsOf(before) == DetailsOf(after))
             return [];
         return new[] { before ?? after, after }
-            .Select(record => (record.Cell, Search: Folded.Fold(record.Name)))
+            .Select(record => (record.Cell, Search: TextFolding.Fold(record.Name)))
             .Distinct()
             .Select(place => InvalidateIfShared.With(place.Cell, place.Search, after.Id));
 

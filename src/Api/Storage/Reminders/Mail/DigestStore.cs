@@ -153,11 +153,11 @@ public sealed class DigestStore(IDatabase database)
     }
 
     /// <summary>Returns the lines already emailed to each person, and who has switched the digest off.</summary>
-    public async Task<(ILookup<PersonId, ToldLine> Lines, HashSet<PersonId> Off)> MailedLinesAsync(
+    public async Task<(ILookup<PersonId, ReportedDeadline> Lines, HashSet<PersonId> Off)> MailedLinesAsync(
         CancellationToken cancel = default
     )
     {
-        var mailed = new List<(PersonId, ToldLine)>();
+        var mailed = new List<(PersonId, ReportedDeadline)>();
         var off = new HashSet<PersonId>();
         await database.ReadAsync(
             cancel,
@@ -170,13 +170,13 @@ public sealed class DigestStore(IDatabase database)
     /// <summary>
     /// Returns the lines already emailed to a person, whether their digest is off, and when the email with this key was queued.
     /// </summary>
-    public async Task<(List<ToldLine> Lines, bool Off, Instant? Queued)> MailedLinesAsync(
+    public async Task<(List<ReportedDeadline> Lines, bool Off, Instant? Queued)> MailedLinesAsync(
         PersonId person,
         string key,
         CancellationToken cancel = default
     )
     {
-        var mailed = new List<ToldLine>();
+        var mailed = new List<ReportedDeadline>();
         var off = false;
         var queued = (Instant?)null;
         await database.ReadAsync(
@@ -194,11 +194,11 @@ public sealed class DigestStore(IDatabase database)
         database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
     /// <summary>Records what was emailed to a person about a deadline.</summary>
-    internal static Call RememberMailed(PersonId person, ToldLine line) =>
+    internal static Call RememberMailed(PersonId person, ReportedDeadline line) =>
         InsertLine.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
-    private static (PersonId Person, ToldLine Line) ReadLine(Row row) =>
-        (row.Person(0), new ToldLine(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5)));
+    private static (PersonId Person, ReportedDeadline Line) ReadLine(Row row) =>
+        (row.Person(0), new ReportedDeadline(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5)));
 
     private static readonly Dictionary<string, Consequence> Consequences = Enum.GetValues<Consequence>()
         .ToDictionary(NameOf);
@@ -323,13 +323,13 @@ public sealed class DigestStore(IDatabase database)
             return schedules[(version, of)] = (span is not { ComesByItself: true }, Every(rows, due));
         }
 
-        private ImmutableArray<LadderRung> RowsOf(string? scheduleRule, DateOnly on) =>
+        private ImmutableArray<ScheduledReminder> RowsOf(string? scheduleRule, DateOnly on) =>
             scheduleRule is not null
             && referenceData.Rules.TryAt(scheduleRule, on, out var value, referenceData.Province)
                 ? value.Ladder.Rungs
                 : [];
 
-        private int Every(ImmutableArray<LadderRung> rows, DateOnly on) =>
+        private int Every(ImmutableArray<ScheduledReminder> rows, DateOnly on) =>
             rows.Select(reminder => reminder.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
                 ? repeat.Every.Amount
                 : referenceData.Rules.GetValue("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;

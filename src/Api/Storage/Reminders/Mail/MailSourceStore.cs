@@ -9,11 +9,11 @@ namespace Procedures.Api.Storage.Reminders.Mail;
 public sealed record MailSource(CaseState? Case, CaseEntry? Entry)
 {
     /// <summary>For an invitation: the open work in the meeting's organisation.</summary>
-    public IReadOnlyList<OpenStep> OpenSteps { get; init; } = [];
+    public IReadOnlyList<WaitingStep> OpenSteps { get; init; } = [];
 }
 
 /// <summary>A step at which some case waits. It does not say which case.</summary>
-public sealed record OpenStep(string DefinitionVersion, string Step, bool IsOnSheet);
+public sealed record WaitingStep(string DefinitionVersion, string Step, bool IsOnSheet);
 
 /// <summary>Reads what emails are written from. The reads are not filtered by reader.</summary>
 public sealed class MailSourceStore(IDatabase database)
@@ -31,8 +31,8 @@ public sealed class MailSourceStore(IDatabase database)
     );
 
     /// <summary>Returns the steps at which the organisation's own cases wait, without restricted cases.</summary>
-    public Task<List<OpenStep>> OpenStepsAsync(OrganisationId organisation) =>
-        database.ListAsync(ReadOpenSteps.With(organisation), row => new OpenStep(
+    public Task<List<WaitingStep>> OpenStepsAsync(OrganisationId organisation) =>
+        database.ListAsync(ReadOpenSteps.With(organisation), row => new WaitingStep(
             row.Text(0),
             row.Text(1),
             IsOnSheet: row.Int(2) == 1
@@ -57,7 +57,7 @@ public sealed class MailSourceStore(IDatabase database)
             mails.Select(mail => mail.Case).OfType<CaseId>(),
             [.. read]
         );
-        var openSteps = new Dictionary<CaseId, List<OpenStep>>();
+        var openSteps = new Dictionary<CaseId, List<WaitingStep>>();
         foreach (var invitation in mails.Where(mail => mail.Kind == MailKinds.Invitation).DistinctBy(mail => mail.Case))
             if (invitation.Case is { } id && cases.GetValueOrDefault(id) is { } meeting)
                 openSteps[id] = await OpenStepsAsync(meeting.Organisation);

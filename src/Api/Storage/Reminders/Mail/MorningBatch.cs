@@ -13,7 +13,7 @@ public sealed record MorningBatch(PersonId Person, string Name)
     public List<Call> Messages { get; } = [];
 
     /// <summary>The deadlines that now count as reported.</summary>
-    public List<ToldLine> Lines { get; } = [];
+    public List<ReportedDeadline> Lines { get; } = [];
 
     /// <summary>The gains and losses of tasks that now count as told.</summary>
     public List<MovedWork> Moves { get; } = [];

@@ -19,16 +19,16 @@ public sealed class NameSearchStore(IDatabase database)
     {
         await using var db = database.Open();
         var members = db
-            .Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
+            .Persons.Where(AccessFilter.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
             .Where(PersonRow.IsMember);
         if (places is not null)
             members = members.Where(row => EF.Parameter(places).Contains(row.UnitPath));
-        var name = Folded.Fold(words);
+        var name = TextFolding.Fold(words);
         var exact = await ReadAsync(members.Where(row => row.Search == name));
         if (exact.Count > 0)
             return exact;
         var beginning = await WithWordsAsync(areWhole: false);
-        var areWhole = beginning.All(member => !name.Split(' ').Except(Folded.Fold(member.Name).Split(' ')).Any());
+        var areWhole = beginning.All(member => !name.Split(' ').Except(TextFolding.Fold(member.Name).Split(' ')).Any());
         if (beginning.Count < most || areWhole)
             return beginning;
         var whole = await WithWordsAsync(areWhole: true);

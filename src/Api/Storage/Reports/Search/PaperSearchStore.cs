@@ -9,13 +9,13 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Reports.Search;
 
 /// <summary>A paper with the case that issued it. One that a clerk noted in the register has no case.</summary>
-public sealed record NumberedPaper(PaperRow Row, string? Procedure, string? SubjectName, PersonId? Subject = null);
+public sealed record FoundPaper(PaperRow Row, string? Procedure, string? SubjectName, PersonId? Subject = null);
 
 /// <summary>Finds papers by number. Restricted papers are never found: their circle must open the case instead.</summary>
 public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Finds the papers of the cases that the reader sees, and those recorded in the registers that the reader keeps.</summary>
-    public async Task<List<NumberedPaper>> FindAsync(ReadScope scope, int serial, OrganisationId[] keptRegisters)
+    public async Task<List<FoundPaper>> FindAsync(ReadScope scope, int serial, OrganisationId[] keptRegisters)
     {
         await using var db = database.Open();
         var cipher = db.Cipher;
@@ -26,12 +26,12 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
                 paper => paper.CaseId,
                 @case => @case.Id,
                 (paper, @case) =>
-                    new NumberedPaper(paper, @case.Procedure, cipher.Decrypt(@case.SubjectName), @case.SubjectPerson)
+                    new FoundPaper(paper, @case.Procedure, cipher.Decrypt(@case.SubjectName), @case.SubjectPerson)
             )
             .ToListAsync();
         var withoutCase = await numbered
             .Where(row => row.CaseId == null && keptRegisters.Contains(row.Issuer))
-            .Select(row => new NumberedPaper(row, null, null, null))
+            .Select(row => new FoundPaper(row, null, null, null))
             .ToListAsync();
         var open = ofCases
             .GroupBy(paper => (paper.Procedure, paper.Row.Step, paper.Row.Code))
@@ -40,7 +40,7 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
     }
 
     /// <summary>What one version of the procedure made secret stays so.</summary>
-    private bool IsSecret(NumberedPaper paper) =>
+    private bool IsSecret(FoundPaper paper) =>
         referenceData
             .Current.Definitions.AllOf(paper.Procedure!)
             .Any(version =>

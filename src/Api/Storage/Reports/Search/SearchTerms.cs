@@ -33,7 +33,7 @@ public sealed partial class SearchTerms(DataCipher cipher, TextKind kind)
     /// <summary>Splits a text into words without accents, capitals and leading zeros.</summary>
     public static string[] WordsOf(string? text)
     {
-        var folded = Folded.Fold(Spelling.Normalize(text ?? ""));
+        var folded = TextFolding.Fold(Spelling.Normalize(text ?? ""));
         var words = new List<string>();
         foreach (var match in Word().EnumerateMatches(folded))
         {

@@ -24,7 +24,7 @@ internal static class RolloutActs
 
     private static Task SwitchGroupOfCaseAsync(Turn turn)
     {
-        var unit = Switchboard.UnitOf(turn.Case.Organisation, turn.Tree, turn.Today);
+        var unit = RolloutSwitches.UnitOf(turn.Case.Organisation, turn.Tree, turn.Today);
         var change = new
         {
             cells = new[] { new { group = turn.Definition.Topic.Id, units = new[] { unit.Value } } },

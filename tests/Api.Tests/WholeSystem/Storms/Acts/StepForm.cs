@@ -169,7 +169,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         var rows = sitting.Items.Select(row => new
         {
             item = new WorkItemKey(row.Case, row.WorkItem).ToString(),
-            way = ItemWays.Block,
+            way = ItemTreatments.Block,
         });
         Data[SittingFields.Items] = JsonSerializer.SerializeToNode(rows);
         if (item == sitting.Holding)

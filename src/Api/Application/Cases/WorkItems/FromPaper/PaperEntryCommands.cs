@@ -85,7 +85,7 @@ public sealed class PaperEntryCommands(
             return Refusal.NoSuchCase;
         var tree = views.Context(viewer, Language.Vietnamese).Organisations;
         return
-            PaperRights.RefusalToBegin(found.State, found.Definition, tree, viewer.Person, viewer.Today) is { } refusal
+            PaperEntryRights.RefusalToBegin(found.State, found.Definition, tree, viewer.Person, viewer.Today) is { } refusal
             ? refusal
             : found.State;
     }

@@ -93,5 +93,5 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         };
     }
 
-    private sealed record PaperOfRow(WorkItemKey Key, TriedStep Step, CasePaper Paper);
+    private sealed record PaperOfRow(WorkItemKey Key, PreviewedStep Step, CasePaper Paper);
 }

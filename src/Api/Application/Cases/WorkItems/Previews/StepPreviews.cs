@@ -17,7 +17,7 @@ namespace Procedures.Api.Application.Cases.WorkItems.Previews;
 /// <param name="Stretches">its text, split at the free passages</param>
 public sealed record PreviewedPaper(PrintedPaperView Printed, ImmutableArray<PaperSegment> Stretches)
 {
-    public IEnumerable<FreePassage> Passages => Stretches.Select(stretch => stretch.Passage).OfType<FreePassage>();
+    public IEnumerable<FreePassage> Passages => Stretches.Select(period => period.Passage).OfType<FreePassage>();
 
     /// <summary>Empty while the form is unfinished, because it is not known yet what will be missing.</summary>
     public IReadOnlyList<PaperBlank> Blanks { get; init; } = [];
@@ -94,7 +94,7 @@ public sealed class StepPreviews(
     /// Tries the rows of a sheet, each after those above it, and skips those that are no longer open. The sheet counts its quota over
     /// all rows, so that is not checked here.
     /// </summary>
-    internal async Task<List<(WorkItemKey Key, TriedStep Step)>> TryRowsAsync(
+    internal async Task<List<(WorkItemKey Key, PreviewedStep Step)>> TryRowsAsync(
         IEnumerable<(WorkItemKey Key, CompleteRequest Request)> requests,
         ViewContext context
     )
@@ -112,7 +112,7 @@ public sealed class StepPreviews(
         ]);
         var sentEvents = await EventsAsync(decisions);
 
-        var tried = new List<(WorkItemKey, TriedStep)>();
+        var tried = new List<(WorkItemKey, PreviewedStep)>();
         foreach (var ((key, request, open), events) in rows.Zip(sentEvents))
             tried.Add(
                 (
@@ -127,7 +127,7 @@ public sealed class StepPreviews(
 
     /// <param name="rows">the cases that a list would have; null: those that are on it already</param>
     internal async Task<PreviewedPaper> PrintAsync(
-        TriedStep step,
+        PreviewedStep step,
         CasePaper paper,
         ViewContext context,
         ImmutableArray<ListedCase>? rows = null
@@ -141,7 +141,7 @@ public sealed class StepPreviews(
         return new(printed, content.Segments) { Blanks = step.IsSketch ? [] : content.Blanks };
     }
 
-    private async Task<List<PreviewedPaper>> PrintAsync(TriedStep step, ViewContext context)
+    private async Task<List<PreviewedPaper>> PrintAsync(PreviewedStep step, ViewContext context)
     {
         var previewed = new List<PreviewedPaper>();
         foreach (var paper in step.Papers)
@@ -149,18 +149,18 @@ public sealed class StepPreviews(
         return previewed;
     }
 
-    private async Task<TriedStep?> AsSentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
+    private async Task<PreviewedStep?> AsSentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
         await EventsAsync([accepted]) is [{ } events]
             ? After(open.Case, open.Item, events, isSketch: false, context)
             : null;
 
-    private async Task<TriedStep> SketchAsync(FoundWorkItem open, CompleteRequest request, ViewContext context)
+    private async Task<PreviewedStep> SketchAsync(FoundWorkItem open, CompleteRequest request, ViewContext context)
     {
         var completion = await unfinished.AsCompletedAsync(open, request, context);
         return After(open.Case, open.Item, [completion], isSketch: true, context);
     }
 
-    private static TriedStep After(
+    private static PreviewedStep After(
         FoundCase found,
         WorkItem item,
         ImmutableArray<CaseEvent> events,
@@ -169,7 +169,7 @@ public sealed class StepPreviews(
     )
     {
         var by = Actors.For(context.Viewer, found.State, item, context);
-        return TriedStep.From(found, by, events, isSketch, context);
+        return PreviewedStep.From(found, by, events, isSketch, context);
     }
 
     /// <summary>

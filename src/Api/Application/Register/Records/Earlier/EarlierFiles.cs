@@ -123,13 +123,13 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         var named = await PersonSummary.NamedAsync(database, columns[0].Select(name => name.Text));
         var byName = named
             .Where(person => MemberStates.IsMember(person.State) && CanEdit(viewer, person.Cell))
-            .ToLookup(person => Folded.Fold(person.Name));
+            .ToLookup(person => TextFolding.Fold(person.Name));
         return [.. columns[0].Select((name, row) => Find(name.Text, columns[1][row], columns[2][row].Text))];
 
         int[] Find(string name, Cell birth, string cell)
         {
             var born = DayCells.ReadKnown(birth, viewer.Today);
-            var matches = byName[Folded.Fold(name)]
+            var matches = byName[TextFolding.Fold(name)]
                 .Where(person => MemberActs.IsSame(name, born, person.Name, person.Born))
                 .ToArray();
             var inCell = Array.FindAll(matches, person =>

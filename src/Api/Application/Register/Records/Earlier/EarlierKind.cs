@@ -1,7 +1,7 @@
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Own;
+using Procedures.Overrides;
 using Procedures.Running;
 using Procedures.Steps;
 using Field = Procedures.Steps.Field;
@@ -35,7 +35,7 @@ public sealed record EarlierKind(
     /// <summary>Reads typed values into a record, or says what is wrong with each field.</summary>
     internal Result<RegisterRecord> Read(IReadOnlyDictionary<string, string?> typed, DateOnly today)
     {
-        var form = OwnForm.Read(FieldsOn(today), FormOf(typed), today);
+        var form = StandaloneForm.Read(FieldsOn(today), FormOf(typed), today);
         if (!form.IsValid)
             return Refusal.Invalid(ErrorsOf(form));
 

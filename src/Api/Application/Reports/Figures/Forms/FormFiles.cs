@@ -39,7 +39,7 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
             cancel
         );
         var name = string.Concat(
-            Folded.Fold(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-')
+            TextFolding.Fold(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-')
         );
         return $"bieu-thong-ke_{name}_{FormPeriods.IdOf(period)}.xlsx";
     }

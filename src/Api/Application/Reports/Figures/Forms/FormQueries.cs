@@ -92,7 +92,7 @@ public sealed class FormQueries(
     {
         var figures = now.GetFigures(unit);
         var figuresBefore = before.GetFigures(unit);
-        var layout = new FormLook(
+        var layout = new ReportFormContext(
             FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
             FormReports.Grades(referenceData.Current, period),
             figures
@@ -103,7 +103,7 @@ public sealed class FormQueries(
         );
         var minGroupSize = context.Rules.GetValue(SmallGroup, context.Today, referenceData.Current.Province).Count;
         var seesSanctions =
-            context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing;
+            context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionVisibility.Nothing;
         return
         [
             .. ReportForm.All.Select(form => new ReportFormView(

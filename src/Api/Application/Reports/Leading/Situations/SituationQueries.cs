@@ -8,7 +8,7 @@ using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
-/// <summary>Reads a <see cref="Situation"/>. The public queries answer null for a unit that the viewer does not see.</summary>
+/// <summary>Reads a <see cref="CommitteeStatus"/>. The public queries answer null for a unit that the viewer does not see.</summary>
 public sealed class SituationQueries(
     UnitQueries units,
     UnitMetricsReader metrics,
@@ -37,7 +37,7 @@ public sealed class SituationQueries(
         return new(context.Organisation(unit), results.TallyOf(unit), [.. results.PeopleOf(unit)]);
     }
 
-    internal async Task<Situation> ReadAsync(OrganisationId unit, ViewContext context)
+    internal async Task<CommitteeStatus> ReadAsync(OrganisationId unit, ViewContext context)
     {
         var thresholds = metrics.Thresholds;
         var readingDuties = duties.ReadAsync(unit);
@@ -59,14 +59,14 @@ public sealed class SituationQueries(
     }
 
     /// <summary>For emails. It counts the province once for all these committees.</summary>
-    internal async Task<List<Situation>> ReadAsync(IEnumerable<OrganisationId> committees, OverdueTasks late)
+    internal async Task<List<CommitteeStatus>> ReadAsync(IEnumerable<OrganisationId> committees, OverdueTasks late)
     {
         var province = views.Context(views.ProvinceReader(), Language.Vietnamese);
         var root = province.Organisations.Root;
         var figures = await metrics.ReadAsync(root);
         var dutyStatus = await duties.ReadAsync(root);
         var followUps = new FollowUpResults(await FollowUpsAsync(root, province, figures.Thresholds), province);
-        var situations = new List<Situation>();
+        var situations = new List<CommitteeStatus>();
         foreach (var unit in committees)
         {
             var top = new Overview(unit, figures, late, views.Context(views.ReaderOf(unit), Language.Vietnamese));

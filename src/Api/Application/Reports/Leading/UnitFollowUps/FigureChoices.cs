@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)
 {
     /// <summary>The figure that was asked for, then the unit's problems, then its other figures.</summary>
-    internal async Task<FigureChoice[]> ListAsync(Situation situation, FigureFollowUpQuery query)
+    internal async Task<FigureChoice[]> ListAsync(CommitteeStatus situation, FigureFollowUpQuery query)
     {
         var top = situation.Top;
         var problems =
@@ -36,7 +36,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
     }
 
     /// <summary>The units directly below, each with its own number, or else with its worst problem.</summary>
-    internal static IEnumerable<CountLink> Below(Situation situation, FigureFollowUpQuery query)
+    internal static IEnumerable<CountLink> Below(CommitteeStatus situation, FigureFollowUpQuery query)
     {
         var context = situation.Top.Context;
         return from unit in situation.Heat.UnitsByWeakness()
@@ -50,7 +50,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
             select new CountLink(words, (query with { Unit = unit.Value }).Address);
     }
 
-    private static UnitFigure? Find(Situation situation, OrganisationId unit, FigureFollowUpQuery query)
+    private static UnitFigure? Find(CommitteeStatus situation, OrganisationId unit, FigureFollowUpQuery query)
     {
         var meetings = situation.Top.Metrics.Meetings;
         var month = meetings.Months.FirstOrDefault(period => period.Id == query.Period);

@@ -18,7 +18,7 @@ internal static partial class Terms
         var (before, end) = ("", -1);
         foreach (Match word in Syllable().Matches(text))
         {
-            var syllable = Folded.Fold(word.Value);
+            var syllable = TextFolding.Fold(word.Value);
             yield return new(syllable, word.Index);
             if (word.Index == end + 1 && end > 0)
                 yield return new($"{before} {syllable}", word.Index);

@@ -20,7 +20,7 @@ internal static class PostedItems
 
     public static string KeyAt(string path) => FieldPath.Name(FieldPath.Under(path, SittingFields.Item));
 
-    public static string WayOf(SittingItemView item) => FieldPath.Under(PathOf(item), ItemWays.Field);
+    public static string WayOf(SittingItemView item) => FieldPath.Under(PathOf(item), ItemTreatments.Field);
 
     /// <param name="fields">the values of the workflow's own fields</param>
     public static JsonElement AddTo(JsonElement fields, SittingFormView? sitting, IFormCollection form)
@@ -86,7 +86,7 @@ internal static class PostedItems
             ? []
             : JsonNode.Parse(PostedForm.ReadAt(vote.Fields, form, shownAt).GetRawText())!.AsObject();
         entry[SittingFields.Item] = key;
-        entry[ItemWays.Field] = Counts.Any(entry.ContainsKey) ? ItemWays.Own : ItemWays.NotCalled;
+        entry[ItemTreatments.Field] = Counts.Any(entry.ContainsKey) ? ItemTreatments.Own : ItemTreatments.NotCalled;
         return entry;
     }
 
@@ -95,7 +95,7 @@ internal static class PostedItems
     {
         var entry = JsonNode.Parse(PostedForm.ReadAt(item.Fields, form, PathOf(item.Item)).GetRawText())!;
         entry[SittingFields.Item] = item.Item.Id.ToString();
-        entry[ItemWays.Field] = form[FieldPath.Name(WayOf(item.Item))].FirstOrDefault() ?? ItemWays.Own;
+        entry[ItemTreatments.Field] = form[FieldPath.Name(WayOf(item.Item))].FirstOrDefault() ?? ItemTreatments.Own;
         return entry;
     }
 }

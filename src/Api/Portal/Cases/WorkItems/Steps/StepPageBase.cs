@@ -245,7 +245,7 @@ public abstract class StepPageBase : PortalPage
                 await EditRowsAsync(typed, act, searched);
                 return;
             case ["way", var path, var way]:
-                data = FormEdits.Put(data, FieldPath.Under(path, ItemWays.Field), way);
+                data = FormEdits.Put(data, FieldPath.Under(path, ItemTreatments.Field), way);
                 await SaveDraftAsync(typed with { Data = data }, $"{Here}#{FieldPath.Id(path)}");
                 return;
             case ["pick", var path]:

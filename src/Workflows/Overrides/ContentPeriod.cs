@@ -1,0 +1,70 @@
+using Procedures.Rules;
+
+namespace Procedures.Overrides;
+
+/// <summary>The content of an item over a range of days, either shipped or entered by the office.</summary>
+/// <param name="From">first day; null: no known start</param>
+/// <param name="To">last day; null: until something else begins</param>
+public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Content)
+{
+    public LegalBasis? Basis { get; init; }
+    public Confidence State { get; init; } = Confidence.Confirmed;
+
+    /// <summary>What is not certain about it.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>The override that it comes from; null if it is shipped.</summary>
+    public OverrideEntry? Entry { get; init; }
+
+    public bool Covers(DateOnly day) => !(day < From) && !(day > To);
+
+    /// <summary>Lays the overrides over the shipped content and returns the stretches, oldest first. Days without content are left out.</summary>
+    /// <param name="shipped">ordered by first day; a stretch without a last day ends when the next begins</param>
+    /// <param name="own">the current overrides, ordered by first day</param>
+    public static ImmutableArray<ContentPeriod> Lay(ImmutableArray<ContentPeriod> shipped, ImmutableArray<OverrideEntry> own)
+    {
+        // the days on which something begins and the days after something ends; nothing changes between two of them
+        var days = shipped
+            .SelectMany(period => new[] { period.From ?? DateOnly.MinValue, After(period.To) })
+            .Concat(own.SelectMany(entry => new[] { entry.From, After(entry.To) }))
+            .Where(day => day != DateOnly.MaxValue)
+            .Distinct()
+            .Order()
+            .ToArray();
+        var result = new List<(ContentPeriod Source, ContentPeriod Shown)>();
+        var overrides = own.Where(entry => entry.Content is not null)
+            .ToDictionary(
+                entry => entry.Number,
+                entry => new ContentPeriod(entry.From, entry.To, entry.Content!.Value)
+                {
+                    Basis = entry.Basis,
+                    State = entry.State,
+                    Entry = entry,
+                }
+            );
+        for (var i = 0; i < days.Length; i++)
+        {
+            if (On(days[i]) is not { } source)
+                continue;
+            DateOnly? until = i + 1 < days.Length ? days[i + 1].AddDays(-1) : null;
+            if (
+                result is [.., var last]
+                && ReferenceEquals(last.Source, source)
+                && last.Shown.To?.AddDays(1) == days[i]
+            )
+                result[^1] = (source, last.Shown with { To = until });
+            else
+                result.Add((source, source with { From = days[i] == DateOnly.MinValue ? null : days[i], To = until }));
+        }
+        return [.. result.Select(period => period.Shown)];
+
+        ContentPeriod? On(DateOnly day) =>
+            own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? overrides[entry.Number]
+            : shipped.LastOrDefault(candidate => !(day < candidate.From)) is { } period && period.Covers(day)
+                ? period
+            : null;
+    }
+
+    private static DateOnly After(DateOnly? day) =>
+        day is { } last && last < DateOnly.MaxValue ? last.AddDays(1) : DateOnly.MaxValue;
+}

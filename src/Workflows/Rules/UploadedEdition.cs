@@ -1,0 +1,47 @@
+using Procedures.Overrides;
+
+namespace Procedures.Rules;
+
+/// <summary>
+/// An edition that the office has put in force. It is stored as an <see cref="OverrideEntry"/>, so that a paper knows only
+/// what was entered before it. The key names the uploaded text. A later entry corrects it, or withdraws it.
+/// </summary>
+public sealed record UploadedEdition(Generation Edition, Generation? Replaces)
+{
+    public const string Kind = "regulation";
+
+    /// <summary>The editions that count, oldest first. A withdrawn one counts if it has a successor.</summary>
+    public static IReadOnlyList<UploadedEditionHistory> List(OverrideSet overrides)
+    {
+        var all = overrides
+            .Entries.Where(entry => entry.Kind == Kind)
+            .GroupBy(entry => entry.Key)
+            .Select(entries => new UploadedEditionHistory(entries.Key, Read(entries), entries.Last().Content is null))
+            .Where(history => history.Versions.Length > 0)
+            .OrderBy(history => history.Latest.Edition.Date);
+        var counting = new List<UploadedEditionHistory>();
+        foreach (var history in all.Reverse())
+            if (!history.IsWithdrawn || counting.Exists(later => history.WasCalled(later.Latest.Replaces)))
+                counting.Insert(0, history);
+        return counting;
+    }
+
+    public JsonElement ToJson() => JsonSerializer.SerializeToElement(this, JsonSerializerOptions.Web);
+
+    private static ImmutableArray<UploadedEdition> Read(IEnumerable<OverrideEntry> entries) =>
+        [
+            .. entries
+                .Select(entry => entry.Content?.Deserialize<UploadedEdition>(JsonSerializerOptions.Web))
+                .OfType<UploadedEdition>(),
+        ];
+}
+
+/// <summary>What the office has said about one uploaded text.</summary>
+/// <param name="Versions">in the order of entry</param>
+public sealed record UploadedEditionHistory(string Key, ImmutableArray<UploadedEdition> Versions, bool IsWithdrawn)
+{
+    public UploadedEdition Latest => Versions[^1];
+
+    /// <summary>Whether the text has this number and date, or had them before a correction.</summary>
+    public bool WasCalled(Generation? edition) => Versions.Any(version => version.Edition.Is(edition));
+}

@@ -1,0 +1,62 @@
+namespace Procedures.Running;
+
+/// <summary>Handles questions to colleagues and their answers. They change no task, deadline or access.</summary>
+internal sealed class ColleagueQuestions(Run run) : RunPart(run)
+{
+    /// <summary>For this long, the same words are a form that was sent again, even if they have been answered.</summary>
+    private static readonly TimeSpan SentAgainWithin = TimeSpan.FromHours(1);
+
+    internal Decision Ask(AskColleague ask)
+    {
+        if (By.Person is not { } asker)
+            return Decision.Refuse(Refusal.NotAllowed);
+        var mayBeAsked = ask.Colleague != asker && ask.Colleague != Concerned && Run.Access.HasAccess(ask.Colleague);
+        RefuseUnless(mayBeAsked, ColleagueRefusals.CannotBeAsked);
+        var text = Required(ask.Text, new("Đề nghị viết câu hỏi.", "Enter a question."));
+
+        var question = new CaseQuestion(ask.Id, asker, By.Name, ask.Colleague, ask.ColleagueName, ask.Step);
+        var asked = new QuestionAsked(question, text, State.IsClosed) { Request = ask.Request };
+        var isRepeated = Exchange.List(Facts.History()).Any(earlier => Repeats(asked, earlier));
+        return isRepeated ? Accept(Nothing) : Run.AcceptOnly(asked);
+    }
+
+    internal Decision Answer(AnswerQuestion answer)
+    {
+        var exchange = Find(answer.Question, question => question.Colleague == By.Person);
+        var text = Required(answer.Text, new("Đề nghị viết câu trả lời.", "Enter an answer."));
+        if (exchange.Answer == text)
+            return Accept(Nothing);
+        RefuseUnless(exchange.Answer is null, ColleagueRefusals.Answered);
+        RefuseUnless(!exchange.IsWithdrawn, ColleagueRefusals.Withdrawn);
+        return Run.AcceptOnly(new QuestionAnswered(exchange.Question, text));
+    }
+
+    internal Decision Close(ClosePaperRequest close) =>
+        Find(close.Question, _ => true) is { IsOpen: true, Asked.Request: not null } exchange
+            ? Run.AcceptOnly(new QuestionAnswered(exchange.Question, "Đã ban hành văn bản đính chính."))
+            : Accept(Nothing);
+
+    internal Decision Withdraw(WithdrawQuestion withdraw)
+    {
+        var exchange = Find(withdraw.Question, question => question.Asker == By.Person);
+        RefuseUnless(exchange.Answer is null, ColleagueRefusals.Answered);
+        return exchange.IsWithdrawn ? Accept(Nothing) : Run.AcceptOnly(new QuestionWithdrawn(exchange.Question));
+    }
+
+    private bool Repeats(QuestionAsked asked, Exchange earlier)
+    {
+        var hasSamePeople =
+            earlier.Question.Asker == asked.Question.Asker && earlier.Question.Colleague == asked.Question.Colleague;
+        var hasSameWords = earlier.Asked.Text == asked.Text;
+        var stillWaits = earlier.IsOpen && earlier.Asked.AfterClosing == asked.AfterClosing;
+        var wasJustAnswered = earlier.Answer is not null && Now < earlier.AskedAt + SentAgainWithin;
+        return hasSamePeople && hasSameWords && (stillWaits || wasJustAnswered);
+    }
+
+    private Exchange Find(string id, Func<CaseQuestion, bool> isOwn) =>
+        Exchange.List(Facts.History()).FirstOrDefault(exchange => exchange.Question.Id == id && isOwn(exchange.Question))
+        ?? throw new RefusedException(ColleagueRefusals.NoSuchQuestion);
+
+    private static string Required(string text, Text missing) =>
+        text.TrimOrNull() ?? throw new RefusedException(Refusal.ForField("text", "invalid", missing));
+}
