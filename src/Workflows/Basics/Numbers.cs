@@ -13,5 +13,6 @@ public static class Numbers
         number.ToString("#,0.##", language.NumberFormat());
 
     /// <summary>The number in both languages.</summary>
-    public static Text Format(decimal number) => new(Language.Vietnamese.Number(number), Language.English.Number(number));
+    public static Text Format(decimal number) =>
+        new(Language.Vietnamese.Number(number), Language.English.Number(number));
 }

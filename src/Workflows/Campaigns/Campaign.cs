@@ -99,7 +99,12 @@ public sealed record Campaign
 /// <summary>One procedure that the campaign opens, and for which subjects.</summary>
 /// <param name="Under">the place below which the subjects are searched; null: the organisation of the case itself</param>
 /// <param name="Data">the initial values of the sub-case's first form</param>
-public sealed record Opens(string Procedure, CampaignScope For, string? Under, ImmutableSortedDictionary<string, Term> Data)
+public sealed record Opens(
+    string Procedure,
+    CampaignScope For,
+    string? Under,
+    ImmutableSortedDictionary<string, Term> Data
+)
 {
     /// <summary>The procedure, if it is defined inside the launching step; null: it is a separate procedure.</summary>
     public Definition? Drawn { get; init; }

@@ -125,7 +125,8 @@ internal static class Launch
             var row =
                 item as ObjectValue
                 ?? new ObjectValue(JsonSerializer.SerializeToElement(new { member = item.ToJson() }));
-            var person = (Value.GetValue(row.Json, "member").Number ?? Value.GetValue(row.Json, "person").Number) is { } id
+            var person = (Value.GetValue(row.Json, "member").Number ?? Value.GetValue(row.Json, "person").Number)
+                is { } id
                 ? new PersonId((int)id)
                 : (PersonId?)null;
             var organisation =

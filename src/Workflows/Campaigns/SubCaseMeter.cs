@@ -28,7 +28,9 @@ internal static class SubCaseMeter
         var done = closing is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =
         [
-            .. campaign.Milestones.Select(milestone => Applies(milestone) ? Measure(milestone, @case, values) : default),
+            .. campaign.Milestones.Select(milestone =>
+                Applies(milestone) ? Measure(milestone, @case, values) : default
+            ),
         ];
         return new SubCaseProgress(
             days.All(day => day == default) ? [] : days,

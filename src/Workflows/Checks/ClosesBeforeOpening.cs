@@ -15,7 +15,11 @@ internal sealed class ClosesBeforeOpening() : ErrorCheck("closes-before-opening"
             var values = new SampleValues(graph.Facts, today, null, null);
             values = new(graph.Facts, today, opening.Every?.On(today, values), null);
             values = new(graph.Facts, today, values.Period, opening.Planned?.Evaluate(values).Day);
-            if (opening.Closes?.Evaluate(values).Day is { } closes && opening.On.Evaluate(values).Day is { } on && closes < on)
+            if (
+                opening.Closes?.Evaluate(values).Day is { } closes
+                && opening.On.Evaluate(values).Day is { } on
+                && closes < on
+            )
                 yield return Error(
                     null,
                     $"start.openings[#{index}].closes",

@@ -27,9 +27,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
                         + $"case skips “{step.En}” or no value is entered there."
                 );
         foreach (
-            var problem in graph.Schedules.SelectMany(schedule =>
-                FieldsOfUnfinishedStep(graph.Definition, schedule)
-            )
+            var problem in graph.Schedules.SelectMany(schedule => FieldsOfUnfinishedStep(graph.Definition, schedule))
         )
             yield return problem;
     }
@@ -152,9 +150,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
         );
         if (!reachableCache.TryGetValue(key, out var reachableUnfilled))
             reachableCache[key] = reachableUnfilled = NodesReachableBefore.Compute(graph, (step, outcome) =>
-                sources.Any(source =>
-                    source.Step == step && Fills(graph.Definition.Step(step), source.Field, outcome)
-                )
+                sources.Any(source => source.Step == step && Fills(graph.Definition.Step(step), source.Field, outcome))
             );
         return reachableUnfilled.Contains(node);
     }

@@ -71,7 +71,8 @@ internal static class Mentions
             .. definition.Circle is { } circle ? ListInAccessPolicy(circle) : [],
             .. Posts(null, "start.who", definition.Start.Who),
             .. definition.Start.Daily is { } daily
-                ? List(null, "start.daily.members", daily.Members, []).Concat(List(null, "start.daily.on", daily.On, []))
+                ? List(null, "start.daily.members", daily.Members, [])
+                    .Concat(List(null, "start.daily.on", daily.On, []))
                 : [],
             .. definition
                 .Start.Openings.Index()
@@ -126,7 +127,9 @@ internal static class Mentions
                 [
                     new Mention(null, $"{path}.suggest", [.. Merge.References(suggest.Words)], []),
                     .. Posts(null, $"{path}.suggest.to", suggest.To),
-                    .. suggest.Data.SelectMany(entry => List(null, $"{path}.suggest.data.{entry.Key}", entry.Value, [])),
+                    .. suggest.Data.SelectMany(entry =>
+                        List(null, $"{path}.suggest.data.{entry.Key}", entry.Value, [])
+                    ),
                 ]
                 : Array.Empty<Mention>(),
         ];
@@ -187,7 +190,9 @@ internal static class Mentions
                 ),
                 .. step.Checks.SelectMany(check =>
                     List(step.Id, $"checks[{check.Id}].that", check.That, step.Fields)
-                        .Append(ListInText(step.Id, $"checks[{check.Id}].vi", check.Sentence, WithRowFields(step.Fields)))
+                        .Append(
+                            ListInText(step.Id, $"checks[{check.Id}].vi", check.Sentence, WithRowFields(step.Fields))
+                        )
                 ),
                 .. step.Deadline is { } deadline ? ListInDeadline(step, deadline) : [],
                 .. List(step.Id, "together.when", step.Together?.When, []),
@@ -214,7 +219,12 @@ internal static class Mentions
                     new[]
                     {
                         InRow(
-                            ListInText(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields),
+                            ListInText(
+                                step.Id,
+                                $"reminders[{reminder.Id}].mail.subject",
+                                reminder.Subject,
+                                step.Fields
+                            ),
                             reminder.Rows
                         ),
                         InRow(

@@ -16,10 +16,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
         // The emails of a case that is itself restricted name its number and nothing else.
         if (graph.Definition.Class.IsNeedToKnow())
             yield break;
-        if (
-            graph.Definition.Title is { } title
-            && SecrecyReason(graph.Definition, null, title, []) is { } titleReason
-        )
+        if (graph.Definition.Title is { } title && SecrecyReason(graph.Definition, null, title, []) is { } titleReason)
             yield return Error(
                 null,
                 "title",

@@ -30,8 +30,7 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
                             $"{DescribePlace(node).En}: “{grade.En}” needs fewer votes to be proposed than to be decided."
                         );
             if (
-                graph.Facts.Competence?.Parties(graph.Definition.Matter, graph.Facts.Today)
-                    is { IsEmpty: false } rows
+                graph.Facts.Competence?.Parties(graph.Definition.Matter, graph.Facts.Today) is { IsEmpty: false } rows
                 && rows.All(row => row.Grades is not null)
             )
                 foreach (

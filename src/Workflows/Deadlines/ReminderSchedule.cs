@@ -22,7 +22,8 @@ public sealed record ScheduledReminder(int Offset, DeadlineUnit Unit, ImmutableA
     internal const string Handler = "handler",
         Head = "head";
 
-    internal bool IsSameAs(ScheduledReminder other) => this with { To = other.To } == other && To.SequenceEqual(other.To);
+    internal bool IsSameAs(ScheduledReminder other) =>
+        this with { To = other.To } == other && To.SequenceEqual(other.To);
 
     /// <summary>The parsed <see cref="Repeat"/>; null when the rung goes out once.</summary>
     /// <exception cref="FormatException">The words are not "amount unit channel".</exception>
@@ -101,7 +102,11 @@ public sealed record ReminderSchedule(string Id, ImmutableArray<ScheduledReminde
     }
 
     /// <summary>Returns the days up to <paramref name="until"/> on which repeating rungs are sent again after their first time.</summary>
-    public IEnumerable<(DateOnly On, ScheduledReminder Rung)> Repeats(DateOnly due, DateOnly until, WorkingCalendar calendar)
+    public IEnumerable<(DateOnly On, ScheduledReminder Rung)> Repeats(
+        DateOnly due,
+        DateOnly until,
+        WorkingCalendar calendar
+    )
     {
         foreach (var (first, scheduled) in Reminders(due, calendar))
         {

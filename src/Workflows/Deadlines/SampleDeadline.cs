@@ -58,7 +58,11 @@ public sealed record SampleDeadline(
         )
             return (
                 null,
-                Refusal.ForField("ladder", "unknown-rule", new("Không có mốc nhắc này.", "Reminder schedule not found."))
+                Refusal.ForField(
+                    "ladder",
+                    "unknown-rule",
+                    new("Không có mốc nhắc này.", "Reminder schedule not found.")
+                )
             );
         var schedule = settings.Plan.Find(rules, start, province);
         return (

@@ -55,7 +55,10 @@ public sealed record NeededTerm(string Rule, Term Number) : Term
 public sealed record FirstTerm(ImmutableArray<(Condition? When, Term Is)> Cases) : Term
 {
     public override Value Evaluate(IValues values) =>
-        Cases.Where(@case => @case.When?.Holds(values) != false).Select(@case => @case.Is.Evaluate(values)).FirstOrDefault()
+        Cases
+            .Where(@case => @case.When?.Holds(values) != false)
+            .Select(@case => @case.Is.Evaluate(values))
+            .FirstOrDefault()
         ?? Value.Empty;
 
     internal override IEnumerable<Term> Operands =>

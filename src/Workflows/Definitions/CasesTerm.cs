@@ -17,7 +17,9 @@ public sealed record CasesTerm(string Procedure, Term Since, ImmutableArray<stri
             ? Value.Empty
             : Give switch
             {
-                Attendance => tally.Expected == 0 ? Value.Empty : Value.Of(Percent.Format(tally.Attended, tally.Expected)),
+                Attendance => tally.Expected == 0
+                    ? Value.Empty
+                    : Value.Of(Percent.Format(tally.Attended, tally.Expected)),
                 Score => tally.Score is { } score ? Value.Of(score) : Value.Empty,
                 _ => Value.Of(Ended.IsEmpty ? tally.Count : Ended.Sum(result => tally.Ended.GetValueOrDefault(result))),
             };

@@ -156,7 +156,12 @@ public static class NeedToKnow
             .Select(line =>
                 (
                     Original: line,
-                    Visible: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.RedactOutcome(line.Port) } : line
+                    Visible: whole.Nodes[line.From] is HumanStep step
+                        ? line with
+                        {
+                            Port = step.RedactOutcome(line.Port),
+                        }
+                        : line
                 )
             )
             .Where(line => line.Original == line.Visible || line.Visible.Port == Outcome.Veiled)

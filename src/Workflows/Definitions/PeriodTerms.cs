@@ -31,7 +31,9 @@ public sealed record EndOfYear(Term Year) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [Year];
 
     public override Value Evaluate(IValues values) =>
-        Whole(Year.Evaluate(values)) is { } year and > 0 and < 10_000 ? Value.Of(new DateOnly(year, 12, 31)) : Value.Empty;
+        Whole(Year.Evaluate(values)) is { } year and > 0 and < 10_000
+            ? Value.Of(new DateOnly(year, 12, 31))
+            : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Year.ToJson() };
 }
@@ -55,7 +57,9 @@ public sealed record StartOfQuarter(Term Day) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [Day];
 
     public override Value Evaluate(IValues values) =>
-        Day.Evaluate(values).Day is { } day ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1)) : Value.Empty;
+        Day.Evaluate(values).Day is { } day
+            ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1))
+            : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }

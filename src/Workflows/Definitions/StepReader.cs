@@ -176,7 +176,8 @@ internal static class StepReader
         };
     }
 
-    internal static ImmutableArray<OutcomeCheck> Checks(Source source) => [.. source.Items.Select(Check).OfType<OutcomeCheck>()];
+    internal static ImmutableArray<OutcomeCheck> Checks(Source source) =>
+        [.. source.Items.Select(Check).OfType<OutcomeCheck>()];
 
     private static OutcomeCheck? Check(Source source)
     {

@@ -17,7 +17,10 @@ public static class SystemPaths
 
     /// <summary>All paths, also those of the posts that an office has added.</summary>
     public static ImmutableArray<SystemPath> With(Roles roles) =>
-        [.. All, .. roles.Kinds.Where(kind => !Roles.Shipped.IsKnown(kind.Id)).Select(FindForPost).OfType<SystemPath>()];
+        [
+            .. All,
+            .. roles.Kinds.Where(kind => !Roles.Shipped.IsKnown(kind.Id)).Select(FindForPost).OfType<SystemPath>(),
+        ];
 
     /// <summary>Finds a system path; null when the path is not one that every case has.</summary>
     public static SystemPath? Find(string path, Roles roles) =>

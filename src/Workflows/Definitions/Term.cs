@@ -234,7 +234,9 @@ public sealed record AddDays(Term From, Term Days) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [From, Days];
 
     public override Value Evaluate(IValues values) =>
-        From.Evaluate(values).Day is { } day && Whole(Days.Evaluate(values)) is { } days ? Value.Of(Later(day, days)) : Value.Empty;
+        From.Evaluate(values).Day is { } day && Whole(Days.Evaluate(values)) is { } days
+            ? Value.Of(Later(day, days))
+            : Value.Empty;
 
     private static DateOnly? Later(DateOnly day, int days) =>
         day.DayNumber + days is var number
@@ -276,7 +278,9 @@ public sealed record MonthsBetween(Term From, Term To) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [From, To];
 
     public override Value Evaluate(IValues values) =>
-        From.Evaluate(values).Day is { } from && To.Evaluate(values).Day is { } to ? Value.Of(Completed(from, to)) : Value.Empty;
+        From.Evaluate(values).Day is { } from && To.Evaluate(values).Day is { } to
+            ? Value.Of(Completed(from, to))
+            : Value.Empty;
 
     private static int Completed(DateOnly from, DateOnly to)
     {

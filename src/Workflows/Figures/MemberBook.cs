@@ -45,11 +45,7 @@ public sealed class MemberBook
         if (people.Count == 0)
             return this;
         var known = people.ToHashSet();
-        ImmutableArray<CountedMember> pending =
-        [
-            .. newer.Where(member => !known.Contains(member.Person)),
-            .. spans,
-        ];
+        ImmutableArray<CountedMember> pending = [.. newer.Where(member => !known.Contains(member.Person)), .. spans];
         var all = changed.Union(known);
         return all.Count <= MaxPendingChanges
             ? new(settled, all, pending)
@@ -57,8 +53,7 @@ public sealed class MemberBook
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
-    public IEnumerable<CountedMember> On(DateOnly day) =>
-        Stretches().Where(span => span.Covers(day) && span.Counts);
+    public IEnumerable<CountedMember> On(DateOnly day) => Stretches().Where(span => span.Covers(day) && span.Counts);
 
     /// <summary>What happened in a period, and what there is at its end.</summary>
     public PeriodMembers ForPeriod(FigurePeriod period)
@@ -121,11 +116,7 @@ public sealed class MemberBook
         foreach (var span in Stretches())
         {
             var wasProbationary = before?.Person == span.Person && before.State == MemberStates.Probationary;
-            if (
-                wasProbationary
-                && span is { State: MemberStates.Official, Counts: true }
-                && period.Covers(span.From)
-            )
+            if (wasProbationary && span is { State: MemberStates.Official, Counts: true } && period.Covers(span.From))
                 yield return span;
             before = span;
         }

@@ -12,7 +12,11 @@ namespace Procedures.Guarding;
 /// <param name="before">the office's rules as they are</param>
 /// <param name="after">the same with the new entries</param>
 /// <param name="workflows">every version on which a case may run</param>
-public sealed class GuardedOverrides(OverrideContext before, OverrideContext after, IReadOnlyCollection<Definition> workflows)
+public sealed class GuardedOverrides(
+    OverrideContext before,
+    OverrideContext after,
+    IReadOnlyCollection<Definition> workflows
+)
 {
     /// <summary>The rule value below which a count of restricted cases is not shown.</summary>
     public const string SmallGroup = "stats.small-group";

@@ -28,7 +28,12 @@ public static class SanctionWords
     /// Checks whether the reader may see the subject's sanctions. The subject may, and so may those in
     /// <see cref="SanctionRights"/>.
     /// </summary>
-    public static bool AreVisibleTo(PersonId reader, CaseState @case, OrganisationDirectory directory, DateOnly today) =>
+    public static bool AreVisibleTo(
+        PersonId reader,
+        CaseState @case,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
         reader == @case.Subject.Person
         || SanctionRights.Compute(@case.Organisation, reader, directory, today) != SanctionVisibility.Nothing;
 

@@ -13,9 +13,11 @@ public abstract record OrganisationEffect : TreeEffect
     public override Text? Refusal(TreeContext context) =>
         OrganisationActs.Decide(Act(context), Facts(context)).Refusal is { } refusal ? SentenceOf(refusal) : null;
 
-    public override TreeChange Change(TreeContext context) => TreeChange.From(OrganisationActs.Decide(Act(context), Facts(context)));
+    public override TreeChange Change(TreeContext context) =>
+        TreeChange.From(OrganisationActs.Decide(Act(context), Facts(context)));
 
-    private protected static OrganisationFacts Facts(TreeContext context) => new(context.Directory, context.Today, context.Now);
+    private protected static OrganisationFacts Facts(TreeContext context) =>
+        new(context.Directory, context.Today, context.Now);
 
     private protected static Text SentenceOf(Refusal refusal) =>
         refusal.Errors.Values.SelectMany(sentences => sentences).FirstOrDefault() ?? refusal.Sentence;
@@ -66,7 +68,9 @@ public sealed record OrganisationChanged(
 
     public override TreeChange Change(TreeContext context)
     {
-        var changed = HasEdits(context.Directory.Get(Place), context) ? base.Change(context) : new TreeChange([], [], []);
+        var changed = HasEdits(context.Directory.Get(Place), context)
+            ? base.Change(context)
+            : new TreeChange([], [], []);
         if (Parent is not { } parent)
             return changed;
         return TreeChange.From(

@@ -200,7 +200,9 @@ public sealed record SeatsSet(
     public const string Former = "former";
 
     public override Text? Refusal(TreeContext context) =>
-        context.Directory.Bodies.IsKnown(Body) ? null : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
+        context.Directory.Bodies.IsKnown(Body)
+            ? null
+            : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
 
     public override TreeChange Change(TreeContext context)
     {

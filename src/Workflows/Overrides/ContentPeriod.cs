@@ -21,7 +21,10 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
     /// <summary>Lays the overrides over the shipped content and returns the stretches, oldest first. Days without content are left out.</summary>
     /// <param name="shipped">ordered by first day; a stretch without a last day ends when the next begins</param>
     /// <param name="own">the current overrides, ordered by first day</param>
-    public static ImmutableArray<ContentPeriod> Lay(ImmutableArray<ContentPeriod> shipped, ImmutableArray<OverrideEntry> own)
+    public static ImmutableArray<ContentPeriod> Lay(
+        ImmutableArray<ContentPeriod> shipped,
+        ImmutableArray<OverrideEntry> own
+    )
     {
         // the days on which something begins and the days after something ends; nothing changes between two of them
         var days = shipped
@@ -60,8 +63,7 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
 
         ContentPeriod? On(DateOnly day) =>
             own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? overrides[entry.Number]
-            : shipped.LastOrDefault(candidate => !(day < candidate.From)) is { } period && period.Covers(day)
-                ? period
+            : shipped.LastOrDefault(candidate => !(day < candidate.From)) is { } period && period.Covers(day) ? period
             : null;
     }
 

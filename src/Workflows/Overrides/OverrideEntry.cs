@@ -12,7 +12,14 @@ namespace Procedures.Overrides;
 /// <param name="From">first day it holds</param>
 /// <param name="To">last day, after which the entry before it holds again; null: until the next one begins</param>
 /// <param name="Content">the content in the format of its kind; null: the shipped content applies again from that day</param>
-public sealed record OverrideEntry(int Number, string Kind, string Key, DateOnly From, DateOnly? To, JsonElement? Content)
+public sealed record OverrideEntry(
+    int Number,
+    string Kind,
+    string Key,
+    DateOnly From,
+    DateOnly? To,
+    JsonElement? Content
+)
 {
     /// <summary>Its legal basis; null if there is none yet.</summary>
     public LegalBasis? Basis { get; init; }

@@ -44,7 +44,12 @@ public abstract class OverrideKind
     public virtual string? LongText(JsonElement content) => null;
 
     /// <summary>Says how two versions differ, where their descriptions may not show it.</summary>
-    public virtual IEnumerable<Text> Changes(string key, JsonElement before, JsonElement after, OverrideContext context) => [];
+    public virtual IEnumerable<Text> Changes(
+        string key,
+        JsonElement before,
+        JsonElement after,
+        OverrideContext context
+    ) => [];
 
     /// <summary>Returns the item's note on points that still need to be confirmed.</summary>
     public virtual string? NoteOf(JsonElement content) => null;
@@ -92,13 +97,15 @@ public abstract class OverrideKind
     /// Reads a shipped file that an office edited by hand, by key. Null if the file is not of this kind. The caller leaves out unchanged
     /// content.
     /// </summary>
-    public virtual IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) => null;
+    public virtual IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) =>
+        null;
 }
 
 /// <summary>The content read from an override's form, or its errors.</summary>
 public sealed record OverrideContent(JsonElement? Content, ImmutableArray<FieldError> Errors)
 {
-    public static OverrideContent Wrong(string path, string vi, string en) => new(null, [new FieldError(path, new(vi, en))]);
+    public static OverrideContent Wrong(string path, string vi, string en) =>
+        new(null, [new FieldError(path, new(vi, en))]);
 }
 
 /// <summary>Where a workflow uses an item.</summary>

@@ -40,7 +40,8 @@ public sealed class OverrideSet
         current.Keys.Where(key => key.Kind == kind).Select(key => key.Key).Order(StringComparer.Ordinal);
 
     /// <summary>Returns an item's entries by first day, without those that a later entry for the same day replaced.</summary>
-    public ImmutableArray<OverrideEntry> Standing(string kind, string key) => current.GetValueOrDefault((kind, key), []);
+    public ImmutableArray<OverrideEntry> Standing(string kind, string key) =>
+        current.GetValueOrDefault((kind, key), []);
 
     /// <summary>Returns the override of an item on a day: the covering entry that began last. Null if the shipped content applies.</summary>
     public OverrideEntry? Find(string kind, string key, DateOnly on) =>

@@ -19,15 +19,18 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     );
     private readonly Lazy<CompetenceTable> competence = new(() => CompetenceTable.Load(Files["rules/competence.json"]));
 
-    private readonly ConcurrentDictionary<OverrideKind, IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>> itemsByKind =
-        new();
+    private readonly ConcurrentDictionary<
+        OverrideKind,
+        IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>
+    > itemsByKind = new();
 
     public RuleBook Rules => rules.Value;
     public CompetenceTable Competence => competence.Value;
     public Regulations Regulations => Rules.Regulations;
 
     private readonly Lazy<IReadOnlyDictionary<string, MailTemplate>> mails = new(() =>
-        ReadFolder(Files, "mails", ".json").ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text))
+        ReadFolder(Files, "mails", ".json")
+            .ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text))
     );
     private readonly Lazy<IReadOnlyDictionary<string, string>> templates = new(() =>
         ReadFolder(Files, "templates", ".html").ToDictionary(file => file.Name, file => file.Text)
@@ -44,7 +47,8 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
         itemsByKind.GetOrAdd(kind, key => key.Shipped(this));
 
     /// <summary>The files of a folder by name, without their ending.</summary>
-    public IEnumerable<(string Name, string Text)> ReadFolder(string folder, string ending) => ReadFolder(Files, folder, ending);
+    public IEnumerable<(string Name, string Text)> ReadFolder(string folder, string ending) =>
+        ReadFolder(Files, folder, ending);
 
     private static IEnumerable<(string Name, string Text)> ReadFolder(
         IReadOnlyDictionary<string, string> files,

@@ -65,7 +65,12 @@ public sealed class TemplateKind : OverrideKind
     }
 
     /// <summary>Quotes the paragraphs that differ, because most versions begin alike.</summary>
-    public override IEnumerable<Text> Changes(string key, JsonElement before, JsonElement after, OverrideContext context)
+    public override IEnumerable<Text> Changes(
+        string key,
+        JsonElement before,
+        JsonElement after,
+        OverrideContext context
+    )
     {
         var reader = ReaderOf(key, context);
         var oldText = reader.ParagraphsOf(TextOf(before));
@@ -106,11 +111,13 @@ public sealed class TemplateKind : OverrideKind
             new(Html, FieldType.LongText, new("Nội dung mẫu", "Text")) { Required = true },
         ];
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context) => new() { [Html] = TextOf(now) };
+    public override JsonObject Fill(string key, JsonElement now, OverrideContext context) =>
+        new() { [Html] = TextOf(now) };
 
     /// <summary>Makes the key from the name. A name with the prefix of shared parts creates a part that other templates can include.</summary>
     public override string KeyOf(JsonElement typed) =>
-        Slug.Create(Value.GetValue(typed, "vi").Print(), []) is var id && id.StartsWith(SharedPart, StringComparison.Ordinal)
+        Slug.Create(Value.GetValue(typed, "vi").Print(), []) is var id
+        && id.StartsWith(SharedPart, StringComparison.Ordinal)
             ? Part + id[SharedPart.Length..]
             : id;
 

@@ -11,7 +11,8 @@ public sealed record Generation(string Type, string Number, DateOnly Date, strin
     public DateOnly FirstDay => From ?? Date;
 
     /// <summary>The document that a basis cites. Its first day is not known.</summary>
-    public static Generation FromBasis(LegalBasis basis) => new(basis.Type, basis.Number, basis.Date, basis.Issuer, null);
+    public static Generation FromBasis(LegalBasis basis) =>
+        new(basis.Type, basis.Number, basis.Date, basis.Issuer, null);
 
     /// <summary>Whether both have the same number and date.</summary>
     public bool Is(Generation? other) => Number == other?.Number && Date == other.Date;

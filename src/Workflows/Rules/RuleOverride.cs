@@ -26,7 +26,8 @@ internal sealed record RuleOverride(
             : (key, RuleValue.Country);
 
     /// <summary>Returns the version that distinguishes the values of one rule.</summary>
-    private static string Version(OverrideEntry entry) => string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
+    private static string Version(OverrideEntry entry) =>
+        string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
 
     public static string Recorded(OverrideEntry entry) => $"{IdOf(entry.Key).Id}@{Version(entry)}";
 

@@ -105,7 +105,10 @@ public sealed record RuleValue(
             ListRule { Items.Length: var length } => new($"{length} mục", $"{Plural.Format(length, "item")}"),
             GradesRule { Grades.Length: var length } => new($"{length} mức", $"{Plural.Format(length, "grade")}"),
             BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{Plural.Format(length, "band")}"),
-            GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{Plural.Format(length, "restriction")}"),
+            GatesRule { Gates.Length: var length } => new(
+                $"{length} điều kiện",
+                $"{Plural.Format(length, "restriction")}"
+            ),
             CriteriaRule { Criteria.Length: var length } => new(
                 $"{length} tiêu chí",
                 $"{Plural.Format(length, "criterion", "criteria")}"

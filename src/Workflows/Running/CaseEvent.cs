@@ -117,7 +117,9 @@ public sealed record CaseEntry(
     /// </summary>
     internal static CaseState Close(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
     {
-        var changesCase = events.Any(@event => @event is not (Reminded or CommentAdded or ColleagueEvent or AccessListChanged));
+        var changesCase = events.Any(@event =>
+            @event is not (Reminded or CommentAdded or ColleagueEvent or AccessListChanged)
+        );
         var keepsLast = !changesCase || state.Last?.Event == number || events.Any(@event => @event is TakeBackKept);
         var last = keepsLast ? state.Last : null;
         var migration = !changesCase || state.Migration?.Entry == number ? state.Migration : null;

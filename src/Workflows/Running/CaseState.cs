@@ -52,7 +52,8 @@ public sealed record CaseState
     public int LastId { get; init; }
 
     public ImmutableSortedDictionary<int, Token> Tokens { get; init; } = ImmutableSortedDictionary<int, Token>.Empty;
-    public ImmutableSortedDictionary<int, BranchScope> Scopes { get; init; } = ImmutableSortedDictionary<int, BranchScope>.Empty;
+    public ImmutableSortedDictionary<int, BranchScope> Scopes { get; init; } =
+        ImmutableSortedDictionary<int, BranchScope>.Empty;
 
     /// <summary>Open work items only; what is done lives in the events.</summary>
     public ImmutableSortedDictionary<int, WorkItem> WorkItems { get; init; } =

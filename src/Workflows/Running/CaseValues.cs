@@ -142,7 +142,9 @@ internal sealed class CaseValues(
         {
             "subject" => Subject(rest),
             MembersTerm.Member when !run.Definition.Nodes.ContainsKey(head) => OfMember(path),
-            "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Evaluate(this) : ValueFromParent(path),
+            "terms" => run.Definition.Terms.TryGetValue(rest, out var term)
+                ? term.Evaluate(this)
+                : ValueFromParent(path),
             "visits" => Visits(rest),
             "opened" => Value.Of(Begun?.Step == rest ? Today : OpenedOn(rest)),
             "deadline" => Due(rest),
@@ -185,7 +187,8 @@ internal sealed class CaseValues(
     }
 
     /// <summary>Returns a value that the parent case passed to this sub-case.</summary>
-    private Value ValueFromParent(string path) => Campaigns.GivenValues.GetValue(State.Parent?.Given, path) ?? Value.Empty;
+    private Value ValueFromParent(string path) =>
+        Campaigns.GivenValues.GetValue(State.Parent?.Given, path) ?? Value.Empty;
 
     private Value ValueOfStep(string id, string rest)
     {
@@ -289,7 +292,9 @@ internal sealed class CaseValues(
                 : Value.Empty,
             "heldOffices" => person is { } officer ? run.RegisterValues.OfficesOf(officer, on) : Value.Empty,
             "heldOffices.name" => Value.Of([
-                .. Subject("heldOffices").Items.OfType<ObjectValue>().Select(office => Value.GetValue(office.Json, "name")),
+                .. Subject("heldOffices")
+                    .Items.OfType<ObjectValue>()
+                    .Select(office => Value.GetValue(office.Json, "name")),
             ]),
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
@@ -303,7 +308,9 @@ internal sealed class CaseValues(
 
     private Value OfMember(string path)
     {
-        var inRow = rows.Select(row => Value.GetValue(row.Json, MembersTerm.Member).Whole ?? Value.GetValue(row.Json, "row").Whole)
+        var inRow = rows.Select(row =>
+                Value.GetValue(row.Json, MembersTerm.Member).Whole ?? Value.GetValue(row.Json, "row").Whole
+            )
             .FirstOrDefault();
         var person = inRow is { } id ? new PersonId(id) : member?.Id ?? State.Subject.Person;
         if (person is null || run.Facts.Member(person.Value, run.Today) is not { } record)

@@ -16,7 +16,8 @@ public static class Remarks
     );
 
     /// <summary><see cref="Refusal.ReasonMissing"/>, shown at the field "reason".</summary>
-    public static Refusal NoReason => Refusal.ForField("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+    public static Refusal NoReason =>
+        Refusal.ForField("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 
     /// <summary>Refuses a required reason that is too long or blank.</summary>
     public static Refusal? CheckReason(string? reason) =>

@@ -100,7 +100,9 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     {
         var bound = definition.RulesOn.FirstOrDefault(binding => binding.Names(rule));
         // the day itself may be counted by a rule
-        return bound is null || ruleDateGuard.IsEntered ? null : ruleDateGuard.Enter(() => bound.On.Evaluate(Values()).Day);
+        return bound is null || ruleDateGuard.IsEntered
+            ? null
+            : ruleDateGuard.Enter(() => bound.On.Evaluate(Values()).Day);
     }
 
     /// <summary>The working calendar of the case's organisation, by its place in the tree today.</summary>

@@ -490,7 +490,9 @@ public sealed partial class ScenarioRun
             compare.Same(
                 new(["headcount"], "the headcount", "Số đảng viên của chi bộ"),
                 members,
-                Province.Register.Roll(setting.Cell, Province.Today, Province.Now).Count(member => !member.TemporaryHere)
+                Province
+                    .Register.Roll(setting.Cell, Province.Today, Province.Now)
+                    .Count(member => !member.TemporaryHere)
             );
         if (expected.Base is { } @base)
         {

@@ -78,7 +78,9 @@ public sealed partial class SimulatedProvince
             NextPaperNumberFact next => NextPaperNumber(next),
             LastPaperDaysFact last => LastPaperDays(last),
             PaperBookClosedFact => null,
-            StaysInsideFact inside => StaysInsideFact.IsTrueOf(@case!.Entries.Single(entry => entry.Number == inside.Entry)),
+            StaysInsideFact inside => StaysInsideFact.IsTrueOf(
+                @case!.Entries.Single(entry => entry.Number == inside.Entry)
+            ),
             FileFact => true,
             HistoryFact => @case?.Entries.ToImmutableArray() ?? [],
             StateBeforeFact before => @case!.Before(before.Event),

@@ -122,7 +122,13 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
 public sealed record StepDossierLine(string Code, ImmutableArray<string> Outcomes);
 
 /// <summary>A condition that must hold before one of the outcomes is taken; else the sentence is shown at the path.</summary>
-public sealed record OutcomeCheck(string Id, ImmutableArray<string> Outcomes, string Path, Condition That, Text Sentence)
+public sealed record OutcomeCheck(
+    string Id,
+    ImmutableArray<string> Outcomes,
+    string Path,
+    Condition That,
+    Text Sentence
+)
 {
     /// <summary>The sentence is only a warning. It is shown as soon as the field is filled in, and nothing is refused.</summary>
     public bool Warns { get; init; }

@@ -15,7 +15,8 @@ public sealed class TextFoldingTests
     [InlineData("Y-Krŭng Ê–Ƀrơi", "y krung e broi")]
     [InlineData("27–QĐ/ĐU 2025-2030", "27-qd/du 2025-2030")]
     [InlineData(null, "")]
-    public void A_text_is_folded_as_people_type_it(string? text, string folded) => TextFolding.Fold(text).ShouldBe(folded);
+    public void A_text_is_folded_as_people_type_it(string? text, string folded) =>
+        TextFolding.Fold(text).ShouldBe(folded);
 
     [Fact]
     public void LIKE_wildcards_are_escaped() => SearchPatterns.Create("50%_\\").ShouldBe(["%50\\%\\_\\\\%"]);

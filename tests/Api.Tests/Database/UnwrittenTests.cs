@@ -25,7 +25,9 @@ public sealed class UnwrittenTests
                 }),
         ];
 
-        var unwritten = UnwrittenChanges.Combine([.. openings.Select(opening => UnwrittenChanges.From("rating", [opening]))]);
+        var unwritten = UnwrittenChanges.Combine([
+            .. openings.Select(opening => UnwrittenChanges.From("rating", [opening])),
+        ]);
 
         openings.ShouldAllBe(opening =>
             unwritten.Changes(new OtherCaseFact(opening.Id))

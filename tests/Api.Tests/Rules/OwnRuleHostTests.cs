@@ -161,7 +161,10 @@ public abstract class OwnRuleHostTests
             .Value!.ShouldHaveSingleItem()
             .Known.ShouldBeFalse();
         (await exchange.ImportAsync(editor, "quy-dinh.json", file, null, null)).ShouldBe(1);
-        commune.Get<ReferenceDataCache>().Current.Rules.GetValue(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
+        commune
+            .Get<ReferenceDataCache>()
+            .Current.Rules.GetValue(Hold, new(2026, 2, 1))
+            .Duration.Duration.Amount.ShouldBe(20);
 
         (
             await commune

@@ -68,7 +68,12 @@ internal static class Filler
             );
             var rows = new StepRows(cipher: new());
             rows.AddEntry(after.Id, entry, head);
-            rows.AddProjected(after, entry, Projection.Compute(before, after, entry, definition, path, before is null), now);
+            rows.AddProjected(
+                after,
+                entry,
+                Projection.Compute(before, after, entry, definition, path, before is null),
+                now
+            );
             calls.AddRange(rows.Calls);
             head = rows.Head;
             before = after;

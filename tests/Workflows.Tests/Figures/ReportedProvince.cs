@@ -78,7 +78,11 @@ internal static class ReportedProvince
                     [new(cell.Index < HeadedByMembers, cell.Index < HeadedBySecretaries)]
                 )
             );
-        return new(MemberBook.From(People(cells)), new OrganisationDirectory(1, organisations, [], [], seats), profiles);
+        return new(
+            MemberBook.From(People(cells)),
+            new OrganisationDirectory(1, organisations, [], [], seats),
+            profiles
+        );
 
         OrganisationId Add(OrganisationId? above, string type, string name, string? kind = null)
         {

@@ -118,7 +118,12 @@ public sealed class TreeCountsTests
             []
         );
 
-        var counted = TreeCounts.Count(Province, tree, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>());
+        var counted = TreeCounts.Count(
+            Province,
+            tree,
+            new(2026, 12, 31),
+            new Dictionary<OrganisationId, CellProfile>()
+        );
 
         counted[Figure.VillageCommittees].IsKnown.ShouldBeFalse();
     }

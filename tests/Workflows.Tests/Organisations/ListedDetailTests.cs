@@ -29,7 +29,13 @@ public sealed class ListedDetailTests
         MemberRow[] rows = [new(Member, Day, null, new(1), "first")];
         var changed = Compare(MemberDetails.Religion, "Không").Followed;
         rows = [.. rows, .. FollowedHistory.Follow(rows, Member, changed, Day, new(2), "second")];
-        var (undone, _) = MemberUndo.BuildRows(rows, new HashSet<string> { "second" }, ATree.Directory(), new(3), "undo");
+        var (undone, _) = MemberUndo.BuildRows(
+            rows,
+            new HashSet<string> { "second" },
+            ATree.Directory(),
+            new(3),
+            "undo"
+        );
         undone.ShouldHaveSingleItem().Record.ShouldBe(Member);
     }
 

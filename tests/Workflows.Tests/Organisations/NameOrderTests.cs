@@ -18,7 +18,8 @@ public sealed class NameOrderTests
     [InlineData("Bùi Thị Mai|Bùi Văn Mai|Trần Thị Mai", "then by family name, then by what is between")]
     public void Names_are_sorted_in_Vietnamese_order(string names, string why)
     {
-        string.Join('|', names.Split('|').Reverse().OrderBy(NameOrder.GetKey, StringComparer.Ordinal)).ShouldBe(names, why);
+        string.Join('|', names.Split('|').Reverse().OrderBy(NameOrder.GetKey, StringComparer.Ordinal))
+            .ShouldBe(names, why);
     }
 
     [Theory]

@@ -138,7 +138,11 @@ public sealed class OwnCompetenceTests
 
     private static JsonElement Read(string matter, JsonElement now, JsonObject form)
     {
-        var read = StandaloneForm.Read(Kind.Form(matter, now, Look()), JsonSerializer.SerializeToElement(form), NewYear);
+        var read = StandaloneForm.Read(
+            Kind.Form(matter, now, Look()),
+            JsonSerializer.SerializeToElement(form),
+            NewYear
+        );
         read.Errors.ShouldBeEmpty();
         var content = Kind.Read(matter, read.Data, now, Look());
         content.Errors.ShouldBeEmpty();

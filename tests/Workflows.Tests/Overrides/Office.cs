@@ -26,7 +26,10 @@ internal static class Office
     }
 
     /// <summary>An office with the shipped procedures and no overrides.</summary>
-    public static readonly OverrideContext AsDelivered = Look("02-03-2026") with { Drawn = Scenarios.Shipped.Definitions };
+    public static readonly OverrideContext AsDelivered = Look("02-03-2026") with
+    {
+        Drawn = Scenarios.Shipped.Definitions,
+    };
 
     /// <summary>Submits the form of a rule with some fields changed.</summary>
     public static OverrideContent Change(
@@ -40,11 +43,21 @@ internal static class Office
         var form = Rules.Fill(rule, now, look);
         foreach (var (field, value) in typed)
             form[field] = JsonSerializer.SerializeToNode(value);
-        var read = StandaloneForm.Read(Rules.Form(rule, now, look), JsonSerializer.SerializeToElement(form), look.Today);
+        var read = StandaloneForm.Read(
+            Rules.Form(rule, now, look),
+            JsonSerializer.SerializeToElement(form),
+            look.Today
+        );
         return read.IsValid ? Rules.Read(rule, read.Data, now, look) : new(null, read.Errors);
     }
 
-    public static OverrideEntry Entry(int number, string rule, string from, OverrideContent content, string? to = null) =>
+    public static OverrideEntry Entry(
+        int number,
+        string rule,
+        string from,
+        OverrideContent content,
+        string? to = null
+    ) =>
         new(
             number,
             "rule",

@@ -26,9 +26,14 @@ public sealed class OverrideFileTests
             State = line.State,
             Reason = line.Reason,
         };
-        Look("02-10-2026", taken).Rules.GetValue(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
+        Look("02-10-2026", taken)
+            .Rules.GetValue(Admit, Day("01-09-2026"))
+            .Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
 
-        OverrideFile.Read("quy-dinh.json", file, Look("02-10-2026", taken)).ShouldHaveSingleItem().IsKnown.ShouldBeTrue();
+        OverrideFile
+            .Read("quy-dinh.json", file, Look("02-10-2026", taken))
+            .ShouldHaveSingleItem()
+            .IsKnown.ShouldBeTrue();
     }
 
     [Fact]
@@ -65,7 +70,9 @@ public sealed class OverrideFileTests
         (line.Kind, line.Key, line.From).ShouldBe(("template", "ballot", Day("01-10-2026")));
         line.Content!.Value.GetProperty("vi")
             .GetString()
-            .ShouldBe(OverrideKinds.Find("template")!.Shipped(Files)["ballot"][0].Content.GetProperty("vi").GetString());
+            .ShouldBe(
+                OverrideKinds.Find("template")!.Shipped(Files)["ballot"][0].Content.GetProperty("vi").GetString()
+            );
     }
 
     [Theory]

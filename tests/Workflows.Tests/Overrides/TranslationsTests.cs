@@ -24,6 +24,9 @@ public sealed class TranslationsTests
         var edited = votes.Replace(before, after, StringComparison.Ordinal);
         var newer = new Shipped(new Dictionary<string, string> { ["rules/votes.json"] = edited });
 
-        OverridableItem.Find(Office.Rules, Rule, newer, context.Layer)!.ChangedByBoth(context.Today).ShouldBe(needsReview);
+        OverridableItem
+            .Find(Office.Rules, Rule, newer, context.Layer)!
+            .ChangedByBoth(context.Today)
+            .ShouldBe(needsReview);
     }
 }

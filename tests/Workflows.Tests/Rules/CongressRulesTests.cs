@@ -60,7 +60,8 @@ public sealed class CongressRulesTests
     [InlineData("30-06-2025", 30)]
     [InlineData("01-07-2025", 60)]
     public void A_term_lasts_as_long_as_the_rules_of_its_first_day_say(string on, int months) =>
-        Book.GetValue("congress.term.cell", Day(on)).Duration.Duration.ShouldBe(new Duration(months, DeadlineUnit.Months));
+        Book.GetValue("congress.term.cell", Day(on))
+            .Duration.Duration.ShouldBe(new Duration(months, DeadlineUnit.Months));
 
     [Theory]
     [InlineData("committee.min-official", 9)]

@@ -17,7 +17,9 @@ public sealed class RatingRulesTests
     [InlineData("the complaint is answered", "rating.complaint.answer", "05-01-2027", "23-02-2027")]
     [InlineData("a quarter is decided", "leader.quarter.due", "30-09-2026", "14-10-2026")]
     public void Each_rating_deadline_falls_on_the_expected_date(string what, string id, string from, string due) =>
-        DeadlineArithmetic.Due(Day(from), Book.GetValue(id, Day(from)).Duration.Duration, Calendar).ShouldBe(Day(due), what);
+        DeadlineArithmetic
+            .Due(Day(from), Book.GetValue(id, Day(from)).Duration.Duration, Calendar)
+            .ShouldBe(Day(due), what);
 
     [Fact]
     public void A_score_of_78_is_good_in_2026_and_completed_from_2027()

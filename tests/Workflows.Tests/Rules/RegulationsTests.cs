@@ -85,7 +85,8 @@ public sealed class RegulationsTests
     private static string? InForce(Generation cited, string day, params (string Key, UploadedEdition? Said)[] entered)
     {
         var entries = entered.Select(
-            (entry, index) => new OverrideEntry(index + 1, UploadedEdition.Kind, entry.Key, default, null, entry.Said?.ToJson())
+            (entry, index) =>
+                new OverrideEntry(index + 1, UploadedEdition.Kind, entry.Key, default, null, entry.Said?.ToJson())
         );
         return Known.Over(OverrideSet.Empty.With(entries)).InForce(cited.Is, Day(day))?.Number;
     }

@@ -36,7 +36,10 @@ public sealed class RuleBookTests
     [Fact]
     public void A_provincial_value_overrides_the_national_one_only_in_that_province()
     {
-        var book = RuleBook.Create([Value("x", "country", "01-01-2020"), Value("x", "ours", "01-01-2026", scope: "64")]);
+        var book = RuleBook.Create([
+            Value("x", "country", "01-01-2020"),
+            Value("x", "ours", "01-01-2026", scope: "64"),
+        ]);
         book.GetValue("x", Day("01-02-2026"), "64").Version.ShouldBe("ours");
         book.GetValue("x", Day("01-02-2025"), "64").Version.ShouldBe("country");
         book.GetValue("x", Day("01-02-2026"), "48").Version.ShouldBe("country");
@@ -63,10 +66,14 @@ public sealed class RuleBookTests
             )
             .Message.ShouldContain("both in force on 2026-07-26");
         Should
-            .Throw<FormatException>(() => RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2020")]))
+            .Throw<FormatException>(() =>
+                RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2020")])
+            )
             .Message.ShouldContain("both in force");
         Should
-            .Throw<FormatException>(() => RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "a", "01-01-2021")]))
+            .Throw<FormatException>(() =>
+                RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "a", "01-01-2021")])
+            )
             .Message.ShouldContain("version a");
         Should
             .Throw<FormatException>(() => RuleBook.Create([Value("x", "a", "02-01-2020", "01-01-2020")]))

@@ -33,7 +33,8 @@ public sealed class GradedVoteTests
     private static string Sheet(string votes, int present = 17, string more = "") =>
         $$"""{"meetingDate":"2026-03-01","chair":101,"minutesTaker":204,"present":{{present}},"votes":{{votes}},"tellers":[{"member":205},{"member":206}],"secondPerson":203{{more}}}""";
 
-    private static Value Found(ACase @case, string path) => Value.GetValue(@case.State.Visits["vote"].Record!.Value, path);
+    private static Value Found(ACase @case, string path) =>
+        Value.GetValue(@case.State.Visits["vote"].Record!.Value, path);
 
     [Theory]
     [InlineData("""{"excellent":12,"good":4,"completed":1}""", "excellent", "majority", 12)]

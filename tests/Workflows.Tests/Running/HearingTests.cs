@@ -232,7 +232,9 @@ public sealed class HearingTests
             .Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-26", Three))
             .Does("decide", "up", data: """{ "meetingDate": "2026-11-26" }""");
         var start = @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill;
-        (Value.GetValue(start, "invitations").IsEmpty, Value.GetValue(start, "statement").IsEmpty).ShouldBe((true, true));
+        (Value.GetValue(start, "invitations").IsEmpty, Value.GetValue(start, "statement").IsEmpty).ShouldBe(
+            (true, true)
+        );
     }
 
     [Theory, InlineData("heard"), InlineData("written"), InlineData("declined"), InlineData("absent")]

@@ -92,7 +92,13 @@ public sealed class RightsTests
         MayEnterFromPaper().ShouldBeFalse();
 
         bool MayEnterFromPaper() =>
-            PaperEntryRights.MayBegin(@case.State, @case.Definition, ATree.Directory(), Officer.Person!.Value, @case.Today);
+            PaperEntryRights.MayBegin(
+                @case.State,
+                @case.Definition,
+                ATree.Directory(),
+                Officer.Person!.Value,
+                @case.Today
+            );
     }
 
     [Fact]

@@ -384,7 +384,10 @@ public sealed class UnitWorkTests
                 null,
                 call.Form.Single(field => field.Id == "learners").Prefill!.Evaluate
             );
-            return [.. learners.Items.OfType<ObjectValue>().Select(row => Value.GetValue(row.Json, "member").Whole ?? 0)];
+            return
+            [
+                .. learners.Items.OfType<ObjectValue>().Select(row => Value.GetValue(row.Json, "member").Whole ?? 0),
+            ];
         }
     }
 

@@ -39,7 +39,11 @@ public sealed class MeetingCountingTests
             (17, 9, came, valid, words)
         );
         MeetingCounting
-            .CountMotion(summoned, roll.Attendance, Book.GetValue("vote.cell.ordinary", MeetingDate).Threshold.Threshold)
+            .CountMotion(
+                summoned,
+                roll.Attendance,
+                Book.GetValue("vote.cell.ordinary", MeetingDate).Threshold.Threshold
+            )
             .Needed.ShouldBe(9);
     }
 

@@ -49,7 +49,11 @@ public sealed class CaseCommands(
     {
         if (definitions.Latest(request.Procedure ?? "") is not { } definition)
             return CommandResult.Refused(
-                Refusal.ForField("procedure", "unknown-procedure", new("Không có quy trình này.", "Procedure not found."))
+                Refusal.ForField(
+                    "procedure",
+                    "unknown-procedure",
+                    new("Không có quy trình này.", "Procedure not found.")
+                )
             );
         if (viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
             return CommandResult.Refused(viewer.WhyUnconfirmed);

@@ -338,7 +338,9 @@ internal static class CaseViews
             var replaced =
                 counted.Skip(index + 1).Any(later => later.Step == done.Step)
                 || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
-            return IsHeldMeeting(done) ? MotionVotes.List(done, definition, replaced, context) : [ViewOf(done, replaced)];
+            return IsHeldMeeting(done)
+                ? MotionVotes.List(done, definition, replaced, context)
+                : [ViewOf(done, replaced)];
         }
 
         VoteResultView ViewOf(WorkItemCompleted done, bool replaced)

@@ -97,7 +97,12 @@ internal static class DeadlineViews
     }
 
     /// <summary>Returns the deadline of the task's step; null if it has none.</summary>
-    public static DeadlineView? FindForTask(WorkItem item, CaseState @case, Definition definition, ViewContext context) =>
+    public static DeadlineView? FindForTask(
+        WorkItem item,
+        CaseState @case,
+        Definition definition,
+        ViewContext context
+    ) =>
         item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
             ? Build(deadline, @case, definition, context)
             : null;
@@ -146,7 +151,10 @@ internal static class DeadlineViews
     private static string ShortText(string state, int daysLeft, ViewContext context) =>
         state switch
         {
-            Late => context.Say($"Quá hạn {-daysLeft} ngày làm việc", $"{Plural.Format(-daysLeft, "working day")} overdue"),
+            Late => context.Say(
+                $"Quá hạn {-daysLeft} ngày làm việc",
+                $"{Plural.Format(-daysLeft, "working day")} overdue"
+            ),
             _ when daysLeft == 0 => context.Say("Hôm nay", "Today"),
             _ => context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Format(daysLeft, "working day")} left"),
         };

@@ -173,7 +173,12 @@ public static class StartPermissions
         relation == Places.Decider ? row?.Decider : row?.Proposer;
 
     /// <summary>What the result depends on, besides the person, the tree and the date.</summary>
-    private sealed record CacheKey(string Version, CompetenceTable Competence, RuleBook Rules, RolloutSwitches Switchboard);
+    private sealed record CacheKey(
+        string Version,
+        CompetenceTable Competence,
+        RuleBook Rules,
+        RolloutSwitches Switchboard
+    );
 
     /// <param name="IsRestricted">no substitute may act, so a deputy or the same post one level up does</param>
     private sealed record RoutedPost(string Role, bool IsRestricted)

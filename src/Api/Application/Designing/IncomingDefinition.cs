@@ -252,10 +252,9 @@ public sealed class IncomingDefinition
     {
         var id = string.Join(
             '-',
-            new string([.. TextFolding.Fold(name).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : ' ')]).Split(
-                ' ',
-                StringSplitOptions.RemoveEmptyEntries
-            )
+            new string([
+                .. TextFolding.Fold(name).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : ' '),
+            ]).Split(' ', StringSplitOptions.RemoveEmptyEntries)
         );
         if (id.Length == 0)
             return "procedure";

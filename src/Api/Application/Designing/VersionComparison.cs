@@ -60,7 +60,10 @@ public sealed class VersionComparison(
     }
 
     public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after) =>
-        [.. ChangesBetween(before, after).Select(change => new ChangeView(change.Node, TextView.From(change.Sentence)))];
+        [
+            .. ChangesBetween(before, after)
+                .Select(change => new ChangeView(change.Node, TextView.From(change.Sentence))),
+        ];
 
     /// <summary>
     /// Describes a new version to a second person. What people have changed is listed in full.

@@ -72,6 +72,8 @@ public sealed class VersionQueries(
     /// <summary>Checks that no other procedure has this name.</summary>
     public async Task<bool> IsNameFreeAsync(string? name, string? procedure) =>
         (await versions.AllAsync()).All(version =>
-            !version.IsLatest || version.Procedure == procedure || TextFolding.Fold(version.Name) != TextFolding.Fold(name)
+            !version.IsLatest
+            || version.Procedure == procedure
+            || TextFolding.Fold(version.Name) != TextFolding.Fold(name)
         );
 }

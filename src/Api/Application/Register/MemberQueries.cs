@@ -108,7 +108,9 @@ public sealed class MemberQueries(
         var memberCases = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
         var visibility = VisibilityOfSanctions(found.Record.Cell, context);
         var restricted =
-            visibility == SanctionVisibility.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
+            visibility == SanctionVisibility.Nothing
+                ? await members.RestrictedAsync(viewer.ForReads(), found.History)
+                : [];
         var acts = found.History.Select(row => RegisterRows.ActOf(row.Cause)).OfType<int>().Distinct().ToArray();
         var manualCauses =
             acts.Length == 0

@@ -62,7 +62,13 @@ internal static class RegisterAccess
         AccessGuard guard
     )
     {
-        var ofCells = VoteBaseChange.ListForMember(facts.History, decision.Added, facts.Directory, facts.Now, firstLists);
+        var ofCells = VoteBaseChange.ListForMember(
+            facts.History,
+            decision.Added,
+            facts.Directory,
+            facts.Now,
+            firstLists
+        );
         var ofSeats = VoteBaseChange.ListForSeats(decision.Seats, facts.Directory);
         var title = TitleOf(act, new(record.Name));
         // an approver must not approve a change of their own record; other members are not written to
@@ -86,7 +92,10 @@ internal static class RegisterAccess
     )
     {
         var name = before.Find(act.Organisation) is { } found ? new Text(found.Name, found.NameEn) : detail;
-        return new(TitleOf(act, name), VoteBaseChange.ListForTree(before, after)) { Lines = [detail, .. GroundsOf(act)] };
+        return new(TitleOf(act, name), VoteBaseChange.ListForTree(before, after))
+        {
+            Lines = [detail, .. GroundsOf(act)],
+        };
     }
 
     /// <summary>Names only the kind of change, because the title also appears in emails.</summary>

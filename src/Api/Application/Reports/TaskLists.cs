@@ -101,7 +101,10 @@ public sealed class TaskLists(ReportStore store)
     {
         var days = task.Days.Total;
         if (task.Time.Return is not null)
-            return context.Say($"Trả lại sau {days} ngày làm việc", $"Returned after {Plural.Format(days, "working day")}");
+            return context.Say(
+                $"Trả lại sau {days} ngày làm việc",
+                $"Returned after {Plural.Format(days, "working day")}"
+            );
         return task.Time.DoneOn is null
             ? context.Say($"Đang chờ {days} ngày làm việc", $"Open for {Plural.Format(days, "working day")}")
             : context.Say($"Xong sau {days} ngày làm việc", $"Done after {Plural.Format(days, "working day")}");

@@ -10,7 +10,11 @@ namespace Procedures.Api.Application.Rules;
 internal static class OverrideAccess
 {
     /// <summary>Returns null if no entry widens anybody's access or changes a vote.</summary>
-    public static AccessChange? ChangeOf(IReadOnlyList<OverrideEntry> entries, ReferenceData referenceData, DateOnly today)
+    public static AccessChange? ChangeOf(
+        IReadOnlyList<OverrideEntry> entries,
+        ReferenceData referenceData,
+        DateOnly today
+    )
     {
         var before = referenceData.ContextOn(today);
         var after = referenceData

@@ -108,7 +108,13 @@ public sealed class OverrideCommands(
 
     /// <summary>Reads what somebody wants to enter; nothing is written.</summary>
     /// <param name="key">null for a new item</param>
-    internal Result<OverrideEntry> Read(Viewer viewer, OverrideKind kind, string? key, string variant, OverrideRequest request)
+    internal Result<OverrideEntry> Read(
+        Viewer viewer,
+        OverrideKind kind,
+        string? key,
+        string variant,
+        OverrideRequest request
+    )
     {
         if (!viewer.MayEditRules())
             return Refusal.NotAllowed;
@@ -408,4 +414,5 @@ public sealed class OverrideCommands(
     }
 }
 
-internal sealed record GuardedOverride(ImmutableArray<OverrideEntry> Entries, int? Seen) : GuardedAct(GuardedKind.Override);
+internal sealed record GuardedOverride(ImmutableArray<OverrideEntry> Entries, int? Seen)
+    : GuardedAct(GuardedKind.Override);

@@ -111,7 +111,12 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     }
 
     /// <summary>Enters lines that have no fault, all of them or none.</summary>
-    internal Task<Refusal?> EnterAsync(Viewer viewer, ProposedOverride[] toImport, string? reason, CancellationToken cancel)
+    internal Task<Refusal?> EnterAsync(
+        Viewer viewer,
+        ProposedOverride[] toImport,
+        string? reason,
+        CancellationToken cancel
+    )
     {
         var context = referenceData.Current.ContextOn(clock.Today);
         return commands.AddAsync(

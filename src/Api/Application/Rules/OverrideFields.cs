@@ -8,7 +8,11 @@ namespace Procedures.Api.Application.Rules;
 /// <summary>Shows the form of an item in the same way as the forms of steps, for pages and the API.</summary>
 public static class OverrideFields
 {
-    public static IReadOnlyList<FieldView> Build(ImmutableArray<Field> fields, JsonElement? filled, ViewContext context) =>
+    public static IReadOnlyList<FieldView> Build(
+        ImmutableArray<Field> fields,
+        JsonElement? filled,
+        ViewContext context
+    ) =>
         FieldViews.Build(
             fields,
             FormSources.None with

@@ -156,7 +156,11 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                             context,
                             language
                         ),
-                        [.. OverridableItem.Remembered(own).Select(period => PeriodView(item, period, context, language))],
+                        [
+                            .. OverridableItem
+                                .Remembered(own)
+                                .Select(period => PeriodView(item, period, context, language)),
+                        ],
                         [.. item.Shipped.Select(period => PeriodView(item, period, context, language))],
                         own.Number
                     )
@@ -257,7 +261,12 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     private static string Name(OverridableItem item, DateOnly today, Language language) =>
         item.Kind.NameOf(item.Key, item.Shown(today).Content).In(language);
 
-    private static OverridePeriodView PeriodView(OverridableItem item, ContentPeriod period, OverrideContext context, Language language) =>
+    private static OverridePeriodView PeriodView(
+        OverridableItem item,
+        ContentPeriod period,
+        OverrideContext context,
+        Language language
+    ) =>
         new(
             period.From,
             period.To,
@@ -271,7 +280,12 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             period.Entry is { } entry ? EntryView(item, entry, context, language) : null
         );
 
-    private static OverrideEntryView EntryView(OverridableItem item, OverrideEntry entry, OverrideContext context, Language language) =>
+    private static OverrideEntryView EntryView(
+        OverridableItem item,
+        OverrideEntry entry,
+        OverrideContext context,
+        Language language
+    ) =>
         new(
             entry.Number,
             entry.From,

@@ -92,7 +92,10 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         var entries = new List<OverrideEntry>();
         foreach (var value in chosen.DistinctBy(value => (value.Kind, value.Key)))
         {
-            if (OverrideKinds.Find(value.Kind ?? "") is not { } kind || context.Find(kind, value.Key ?? "") is not { } item)
+            if (
+                OverrideKinds.Find(value.Kind ?? "") is not { } kind
+                || context.Find(kind, value.Key ?? "") is not { } item
+            )
                 return Refusals.NotFound;
             if (OutdatedOf(item, context) is { } outdated)
                 entries.Add(Confirmation(outdated, value.Article, context.Layer.Last + 1 + entries.Count, viewer));

@@ -21,7 +21,8 @@ internal static class DemoBallots
             return;
         var isExcellent = DemoScenario.Rates(@case.Organisation) && person.Value % OneExcellentIn == 0;
         var rating = isExcellent ? Excellent : Good;
-        var (example, grade) = @case.Procedure == DemoScenario.Discipline ? (Expulsion, Reprimand) : (Excellent, rating);
+        var (example, grade) =
+            @case.Procedure == DemoScenario.Discipline ? (Expulsion, Reprimand) : (Excellent, rating);
         string[] graded = [.. data.Where(field => field.Value?.ToString() == example).Select(field => field.Key)];
         foreach (var name in graded)
             data[name] = grade;

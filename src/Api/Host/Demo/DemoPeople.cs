@@ -85,7 +85,8 @@ internal static class DemoPeople
         return names[person % names.Length];
     }
 
-    public static string NameOfApplicant(int number) => DemoNames.Build(Kinh, IsFemale(number))[..ApplicantNames][number];
+    public static string NameOfApplicant(int number) =>
+        DemoNames.Build(Kinh, IsFemale(number))[..ApplicantNames][number];
 
     public static string SexOfApplicant(string name) =>
         DemoNames.Build(Kinh, isFemale: true).Contains(name) ? "female" : "male";

@@ -44,7 +44,9 @@ internal static class DemoRegister
     {
         if (!demo.LivedIn)
             return demo.Full ? [] : DemoRatings.Build(province.Members());
-        var ratings = demo.Full ? DemoRatings.Build(province.Members(), years: 1) : DemoRatings.Build(province.Members());
+        var ratings = demo.Full
+            ? DemoRatings.Build(province.Members(), years: 1)
+            : DemoRatings.Build(province.Members());
         return ratings.Where(rating =>
             rating.Record.From.Year != DemoRatings.LastYear || !DemoScenario.Rates(rating.Member.Cell)
         );

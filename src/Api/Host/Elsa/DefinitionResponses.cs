@@ -72,7 +72,9 @@ internal static class DefinitionResponses
             ["savedBy"] = version.AuthorName,
             ["topic"] = Topic.Find(Value.GetValue(workflow.RootElement, "customProperties.procedure.topic").Print()).Id,
             ["nameEn"] = Value.GetValue(workflow.RootElement, "customProperties.procedure.en.name").Print(),
-            ["descriptionEn"] = Value.GetValue(workflow.RootElement, "customProperties.procedure.en.description").Print(),
+            ["descriptionEn"] = Value
+                .GetValue(workflow.RootElement, "customProperties.procedure.en.description")
+                .Print(),
         };
     }
 

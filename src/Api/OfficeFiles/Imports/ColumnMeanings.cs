@@ -83,7 +83,9 @@ public static class ColumnMeanings
     /// <summary>Returns the meaning that a title usually has, and the rank of the match. Null if the title is unknown.</summary>
     internal static (string Meaning, int Rank)? Propose(string title, ListKind kind)
     {
-        if (ColumnTitles.Match(title, kind) is (not (ImportField.Unknown or ImportField.Remark) and var field, var rank))
+        if (
+            ColumnTitles.Match(title, kind) is (not (ImportField.Unknown or ImportField.Remark) and var field, var rank)
+        )
             return (IdOf(field), rank);
         if (title == FaultyRows.Reason)
             return (Ignore, 0);

@@ -96,7 +96,9 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
         var hasDateInWords = false;
         for (var column = 0; column < row.Width; column++)
             filled += row[column].IsEmpty ? 0 : 1;
-        var name = plan.Text(row[header[ImportField.Name] >= 0 ? header[ImportField.Name] : Math.Max(0, header[ImportField.GivenName])]);
+        var name = plan.Text(
+            row[header[ImportField.Name] >= 0 ? header[ImportField.Name] : Math.Max(0, header[ImportField.GivenName])]
+        );
         foreach (var field in DateFields)
         {
             var column = header[field];

@@ -171,7 +171,9 @@ internal static class ColumnTitles
         )
             table.TryGetValue(CellText.Key(title[..bracket]), out found);
         // without diacritics "Năm" would match "Nam"
-        return found.Field == ImportField.Male && title.EndsWith("năm", StringComparison.OrdinalIgnoreCase) ? default : found;
+        return found.Field == ImportField.Male && title.EndsWith("năm", StringComparison.OrdinalIgnoreCase)
+            ? default
+            : found;
     }
 
     /// <summary>The other usual titles of a column in any table. They are keys of <see cref="KeyOf"/>.</summary>
@@ -184,7 +186,10 @@ internal static class ColumnTitles
         return ofMembers.Concat(ofOrganisations).Concat(ofRecords);
 
         // only a field's first titles are sure to mean it: "Đơn vị" may be anything
-        IEnumerable<string> Alternatives(FrozenDictionary<string, (ImportField Field, int Rank)> table, ImportField[] fields) =>
+        IEnumerable<string> Alternatives(
+            FrozenDictionary<string, (ImportField Field, int Rank)> table,
+            ImportField[] fields
+        ) =>
             table.TryGetValue(CellText.Key(label), out var meant) && meant.Rank <= 1 && fields.Contains(meant.Field)
                 ? table
                     .Where(title => title.Value.Field == meant.Field)
@@ -197,7 +202,9 @@ internal static class ColumnTitles
     public static string KeyOf(string title) =>
         string.Join(' ', CellText.Key(title).Split(' ').Select(word => Abbreviations.GetValueOrDefault(word, word)));
 
-    private static FrozenDictionary<string, (ImportField, int)> Table(params (ImportField Field, string Titles)[] fields)
+    private static FrozenDictionary<string, (ImportField, int)> Table(
+        params (ImportField Field, string Titles)[] fields
+    )
     {
         var table = new Dictionary<string, (ImportField, int)>();
         foreach (var (field, titles) in fields)

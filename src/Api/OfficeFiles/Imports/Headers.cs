@@ -22,7 +22,8 @@ public sealed record Header(
 {
     public int this[ImportField field] => Columns.GetValueOrDefault(field, -1);
 
-    public bool HasName => this[ImportField.Name] >= 0 || this[ImportField.FamilyName] >= 0 && this[ImportField.GivenName] >= 0;
+    public bool HasName =>
+        this[ImportField.Name] >= 0 || this[ImportField.FamilyName] >= 0 && this[ImportField.GivenName] >= 0;
 }
 
 internal static class Headers

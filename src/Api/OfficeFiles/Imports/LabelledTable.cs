@@ -203,7 +203,10 @@ public sealed class LabelledTable
                 rows.Add(row.Copy());
             followsHeader = false;
             if (rows.Count > maxRows)
-                throw Unreadable($"Tệp có hơn {maxRows} dòng.", $"The file has more than {Plural.Format(maxRows, "row")}.");
+                throw Unreadable(
+                    $"Tệp có hơn {maxRows} dòng.",
+                    $"The file has more than {Plural.Format(maxRows, "row")}."
+                );
         }
         if (SecrecyMarks.AreInTitles([.. titles, source.PageHeader(sheet)]))
             throw new UnreadableException(SecrecyMarks.Refusal);

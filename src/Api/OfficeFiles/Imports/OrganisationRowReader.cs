@@ -56,7 +56,8 @@ internal static class OrganisationRowReader
         if (Text(ImportField.Founded) is { } day)
         {
             founded = (
-                CellOf(ImportField.Founded).Kind == CellKind.Day ? DateParser.ParseNumber(CellOf(ImportField.Founded).Number)
+                CellOf(ImportField.Founded).Kind == CellKind.Day
+                    ? DateParser.ParseNumber(CellOf(ImportField.Founded).Number)
                 : DateParser.Parse(day, today) is [var parsed] ? parsed
                 : null
             )?.First;
@@ -64,7 +65,13 @@ internal static class OrganisationRowReader
                 AddFault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is not a valid date.");
         }
         var flags = Parse(ImportField.Flags, "flags", OrganisationWords.Flags);
-        return new OrganisationLine(new LinePlace(plan.Name, row.Number), code ?? "", false, name, Text(ImportField.Parent))
+        return new OrganisationLine(
+            new LinePlace(plan.Name, row.Number),
+            code ?? "",
+            false,
+            name,
+            Text(ImportField.Parent)
+        )
         {
             NameEn = Text(ImportField.NameEn),
             Type = Parse(ImportField.Type, "type", OrganisationWords.Type),

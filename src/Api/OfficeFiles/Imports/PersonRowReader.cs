@@ -159,7 +159,10 @@ internal sealed class PersonRowReader(
     {
         var sex = ReadSex();
         var days = ImmutableArray<KnownDay>.Empty;
-        foreach (var (field, impliedSex) in ((ImportField, string)[])[(ImportField.Female, "female"), (ImportField.Male, "male")])
+        foreach (
+            var (field, impliedSex) in ((ImportField, string)[])
+                [(ImportField.Female, "female"), (ImportField.Male, "male")]
+        )
         {
             if (Text(field) is not { } text)
                 continue;

@@ -76,7 +76,11 @@ internal sealed class SheetScan
                 encoding = OldFonts.Detect([
                     .. below
                         .Select(row =>
-                            row[header[ImportField.Name] >= 0 ? header[ImportField.Name] : header[ImportField.FamilyName]].Text
+                            row[
+                                header[ImportField.Name] >= 0
+                                    ? header[ImportField.Name]
+                                    : header[ImportField.FamilyName]
+                            ].Text
                         )
                         .Where(text => text.Length > 0),
                 ]);

@@ -44,7 +44,10 @@ public sealed partial class TitleReader(
         if ((post?.Level ?? seat?.Level) is not { } level)
             return Unknown(title, cell, answer);
         // a plain cell has no clerk or organisation officer: they work for a committee
-        if (post is (var role, PostLevel.Cell) && !directory.Roles.ListForType(directory.TypeAt(cell, day)).Contains(role))
+        if (
+            post is (var role, PostLevel.Cell)
+            && !directory.Roles.ListForType(directory.TypeAt(cell, day)).Contains(role)
+        )
             level = PostLevel.Committee;
 
         var places = PlacesOf(title, level, cell);

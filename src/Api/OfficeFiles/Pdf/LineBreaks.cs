@@ -19,7 +19,12 @@ internal static class LineBreaks
 {
     /// <param name="indent">of the first line</param>
     /// <returns>at least one line</returns>
-    public static IEnumerable<TypesetLine> Break(IEnumerable<Piece> pieces, double width, double indent, Typeface typeface)
+    public static IEnumerable<TypesetLine> Break(
+        IEnumerable<Piece> pieces,
+        double width,
+        double indent,
+        Typeface typeface
+    )
     {
         var line = new List<Piece>();
         var used = indent;

@@ -29,7 +29,10 @@ internal sealed class PaperPages
         var room = height - PaperLayout.Top - PaperLayout.Bottom;
         var lists = new WordLists();
         var layout = new BlockLayout(new ParagraphLayout(typeface, lists), room);
-        pages = PageBreaks.Break([.. parsed.Blocks(lists).SelectMany(block => layout.LayOut(block, parsed.LineWidth))], room);
+        pages = PageBreaks.Break(
+            [.. parsed.Blocks(lists).SelectMany(block => layout.LayOut(block, parsed.LineWidth))],
+            room
+        );
     }
 
     public int Count => pages.Count;

@@ -100,7 +100,12 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
         return new("", font, 0, style.Underlined || run.Underline is not null, rise);
     }
 
-    private static IEnumerable<Mark> PlaceLine(TypesetLine line, WordStyles.ParagraphStyle style, double left, double room)
+    private static IEnumerable<Mark> PlaceLine(
+        TypesetLine line,
+        WordStyles.ParagraphStyle style,
+        double left,
+        double room
+    )
     {
         var spare = room - line.Pieces.Sum(piece => piece.Width);
         var spaces = line.Pieces.Count(piece => piece.IsSpace);

@@ -21,5 +21,6 @@ internal sealed class ParsedPaper
 
     public int LineWidth => IsLandscape ? PaperLayout.LandscapeTextWidth : PaperLayout.TextWidth;
 
-    public IEnumerable<Block> Blocks(WordLists lists) => new WordBlocks(lists, LineWidth).ReadChildren(body, WordStyles.Body);
+    public IEnumerable<Block> Blocks(WordLists lists) =>
+        new WordBlocks(lists, LineWidth).ReadChildren(body, WordStyles.Body);
 }

@@ -223,7 +223,10 @@ public sealed class AccountStore(IDatabase database)
     )
     {
         var names = new Dictionary<PersonId, string>();
-        await database.ReadAllAsync(ByPersons.BuildQueries(persons, row => names.TryAdd(row.Person(2), row.Text(0))), cancel);
+        await database.ReadAllAsync(
+            ByPersons.BuildQueries(persons, row => names.TryAdd(row.Person(2), row.Text(0))),
+            cancel
+        );
         return names;
     }
 

@@ -60,7 +60,8 @@ public sealed class PasskeyStore(IDatabase database)
     public async Task<Passkey?> FindAsync(string id) =>
         (await database.ListAsync(ById.With(id), Read)).SingleOrDefault();
 
-    public Task<List<Passkey>> ListForAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+    public Task<List<Passkey>> ListForAccountAsync(string userName) =>
+        database.ListAsync(ByAccount.With(userName), Read);
 
     public static Task<List<Passkey>> ListForAccountAsync(ITransaction transaction, string userName) =>
         transaction.ListAsync(ByAccount.With(userName), Read);

@@ -47,7 +47,8 @@ public sealed class SessionStore(IDatabase database)
     private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1:long");
 
     /// <summary>The sessions that have the account's present stamp, the newest first.</summary>
-    public Task<List<Session>> ListForAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+    public Task<List<Session>> ListForAccountAsync(string userName) =>
+        database.ListAsync(ByAccount.With(userName), Read);
 
     public static Task<List<Session>> ListForAccountAsync(ITransaction transaction, string userName) =>
         transaction.ListAsync(ByAccount.With(userName), Read);

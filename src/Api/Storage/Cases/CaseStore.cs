@@ -252,7 +252,10 @@ public sealed class CaseStore(
             (
                 scope.IsSystem
                     ? visible
-                    : await AccessFilter.CasesWithRestrictedAccess(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
+                    : await AccessFilter
+                        .CasesWithRestrictedAccess(db, scope)
+                        .Where(id => ids.Contains(id))
+                        .ToListAsync(cancel)
             ).ToHashSet()
         );
     }

@@ -63,7 +63,9 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             var directory = referenceData.Current.Directory;
             if (directory.Find(organisation) is null)
                 return new([], null);
-            var within = AccessFilter.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath);
+            var within = AccessFilter.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row =>
+                row.UnitPath
+            );
             cases = filter.Itself
                 ? cases.Where(row => row.Organisation == organisation).Where(within)
                 : cases.Where(within);

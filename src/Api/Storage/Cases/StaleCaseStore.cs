@@ -96,7 +96,9 @@ public sealed class StaleCaseStore(IDatabase database)
     public async Task<Dictionary<CaseId, int>> OpenSubCasesAsync(IEnumerable<CaseId> parents)
     {
         var counts = new Dictionary<CaseId, int>();
-        await database.ReadAllAsync(CountOpenSubCases.BuildQueries(parents, row => counts[row.Case(0)] = (int)row.Long(1)));
+        await database.ReadAllAsync(
+            CountOpenSubCases.BuildQueries(parents, row => counts[row.Case(0)] = (int)row.Long(1))
+        );
         return counts;
     }
 

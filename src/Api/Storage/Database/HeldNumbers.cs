@@ -88,7 +88,10 @@ internal static class HeldNumbers
             .Distinct()
             .Select(number => kind == OfMember ? Concealed.Repeatable(number) : (object)number);
         var holders = new List<(string Number, PersonId Person)>();
-        Query[] queries = [.. ReadHolders.BuildQueries(stored, row => holders.Add((row.DecryptedText(0), row.Person(1))), kind)];
+        Query[] queries =
+        [
+            .. ReadHolders.BuildQueries(stored, row => holders.Add((row.DecryptedText(0), row.Person(1))), kind),
+        ];
         if (queries.Length > 0)
             await read(queries);
         return holders.ToLookup(held => held.Number, held => held.Person);

@@ -180,8 +180,10 @@ public sealed class PublicationStore(IDatabase database)
         ];
     }
 
-    public async Task<IReadOnlyList<CaseId>> ListForVersionAsync(string versionId, CancellationToken cancel = default) =>
-        await database.ListAsync(ReadOfVersion.With(versionId), row => row.Case(0), cancel);
+    public async Task<IReadOnlyList<CaseId>> ListForVersionAsync(
+        string versionId,
+        CancellationToken cancel = default
+    ) => await database.ListAsync(ReadOfVersion.With(versionId), row => row.Case(0), cancel);
 
     /// <summary>Returns the current states of some cases.</summary>
     public async Task<IReadOnlyCollection<CaseState>> StatesAsync(

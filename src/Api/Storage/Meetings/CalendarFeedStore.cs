@@ -82,7 +82,9 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
     public async Task<Dictionary<CaseId, EntryStamp>> LatestEntriesAsync(IEnumerable<CaseId> cases)
     {
         var latest = new Dictionary<CaseId, EntryStamp>();
-        var queries = ReadLatestEntries.BuildQueries(cases, row => latest[row.Case(0)] = new(row.Int(1), row.Instant(2)));
+        var queries = ReadLatestEntries.BuildQueries(cases, row =>
+            latest[row.Case(0)] = new(row.Int(1), row.Instant(2))
+        );
         await database.ReadAllAsync(queries);
         return latest;
     }

@@ -145,7 +145,9 @@ public static class PaperLedgerStore
     }
 
     public static string SearchOf(PaperRow row) =>
-        TextFolding.Fold(JoinWords(row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark));
+        TextFolding.Fold(
+            JoinWords(row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark)
+        );
 
     private static string JoinWords(params string?[] words) =>
         string.Join(' ', words.Where(word => !string.IsNullOrEmpty(word)));

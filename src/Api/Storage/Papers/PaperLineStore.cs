@@ -79,7 +79,11 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     /// <summary>The names of an issuer's former terms, by <see cref="PaperBook.Begins"/>.</summary>
     public async Task<Dictionary<int, string>> TermsAsync(OrganisationId issuer, CancellationToken cancel = default) =>
         (
-            await database.ListAsync(ReadTerms.With(issuer), row => (PaperBook.ForTerm(row.Day(0)), row.Text(1)), cancel)
+            await database.ListAsync(
+                ReadTerms.With(issuer),
+                row => (PaperBook.ForTerm(row.Day(0)), row.Text(1)),
+                cancel
+            )
         ).ToDictionary();
 
     /// <summary>Those of some organisations that have numbered papers.</summary>

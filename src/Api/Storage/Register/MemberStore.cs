@@ -305,7 +305,9 @@ public sealed class MemberStore(
             var directory = referenceData.Current.Directory;
             rows = directory.Find(organisation) is null
                 ? rows.Where(_ => false)
-                : rows.Where(AccessFilter.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath));
+                : rows.Where(
+                    AccessFilter.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath)
+                );
         }
         if (filter.Cells?.ToArray() is { } cells)
             rows = rows.Where(row => cells.Contains(row.Cell));

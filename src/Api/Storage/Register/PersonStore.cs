@@ -89,7 +89,10 @@ public sealed class PersonStore(IDatabase database)
     public async Task<ILookup<PersonId, MemberRow>> ChangedSinceAsync(IEnumerable<PersonId> people, Instant since)
     {
         var rows = new List<MemberRow>();
-        await database.ReadAllAsync(ChangedSince.BuildQueries(people, row => rows.Add(MemberJson.Read(row)), since), default);
+        await database.ReadAllAsync(
+            ChangedSince.BuildQueries(people, row => rows.Add(MemberJson.Read(row)), since),
+            default
+        );
         return rows.ToLookup(row => row.Person);
     }
 

@@ -29,7 +29,10 @@ public sealed class SanctionStore(IDatabase database)
         $"select id, valid_from, valid_to, data, state, replaces from records where person = $1:int and kind = '{RecordKinds.Sanction}' order by id"
     );
 
-    public async Task<List<SanctionHistoryRow>> ListForPersonAsync(PersonId person, CancellationToken cancel = default) =>
+    public async Task<List<SanctionHistoryRow>> ListForPersonAsync(
+        PersonId person,
+        CancellationToken cancel = default
+    ) =>
         await database.ListAsync(
             Read.With(Concealed.Alias(person)),
             row => new SanctionHistoryRow(FactQueries.RecordOf(row, RecordKinds.Sanction), row.LongOrNull(5)),

@@ -49,7 +49,10 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
         foreach (var block in organisations.Chunk(ManyStatement.MaxKeys))
         {
             var stored = new List<StoredCase>();
-            await database.ReadAllAsync(ReadOfOrganisations.BuildQueries(block, row => stored.Add(Read(row)), procedure), cancel);
+            await database.ReadAllAsync(
+                ReadOfOrganisations.BuildQueries(block, row => stored.Add(Read(row)), procedure),
+                cancel
+            );
             foreach (var id in block)
                 byOrganisation[id] = [];
             Apply(stored);

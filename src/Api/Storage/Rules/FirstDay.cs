@@ -49,7 +49,12 @@ public sealed record FirstDay(DateOnly Day)
         if (Pilots.Count == 0 || Pilots.Contains(directory.Root))
         {
             OrganisationId[] except = [.. Except.Union(units)];
-            return RolloutSwitches.UnitsOn(today, directory).All(except.Contains) ? null : this with { Except = except };
+            return RolloutSwitches.UnitsOn(today, directory).All(except.Contains)
+                ? null
+                : this with
+                {
+                    Except = except,
+                };
         }
         OrganisationId[] staying =
         [

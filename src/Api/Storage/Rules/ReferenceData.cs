@@ -79,10 +79,13 @@ public sealed record ReferenceData(
     {
         var earlier = OverrideSet.Empty.With(Overrides.Entries.Where(entry => entry.At <= at));
         var kept = Overrides.Entries.Where(entry => entry.At <= at || IsCreatedLater(entry)).ToArray();
-        return kept.Length == Overrides.Entries.Length ? this : (this with { Overrides = OverrideSet.Empty }).With(kept);
+        return kept.Length == Overrides.Entries.Length
+            ? this
+            : (this with { Overrides = OverrideSet.Empty }).With(kept);
 
         bool IsCreatedLater(OverrideEntry entry) =>
-            OverrideKinds.Find(entry.Kind) is { } kind && OverridableItem.Find(kind, entry.Key, Shipped, earlier) is null;
+            OverrideKinds.Find(entry.Kind) is { } kind
+            && OverridableItem.Find(kind, entry.Key, Shipped, earlier) is null;
     }
 
     /// <summary>Returns the data that the kinds of overrides need, as of a date.</summary>
@@ -91,7 +94,8 @@ public sealed record ReferenceData(
 
     /// <summary>What a template of papers is called; null: there is none.</summary>
     internal Text? TemplateName(string name) =>
-        OverrideKinds.Find(TemplateKind.Kind) is { } kind && OverridableItem.Find(kind, name, Shipped, Overrides) is { } item
+        OverrideKinds.Find(TemplateKind.Kind) is { } kind
+        && OverridableItem.Find(kind, name, Shipped, Overrides) is { } item
             ? kind.NameOf(name, item.Laid[^1].Content)
             : null;
 

@@ -180,7 +180,9 @@ internal static class ReferenceDataLoader
         var parsed = versionIds.Where(previous.Has).ToDictionary(id => id, id => previous.FindLazy(id)!);
         string[] unknown = [.. versionIds.Where(id => !previous.Has(id))];
         if (unknown.Length > 0)
-            await read([.. DefinitionJson.BuildQueries(unknown, row => parsed[row.Text(0)] = ParseLazily(row.Text(1)))]);
+            await read([
+                .. DefinitionJson.BuildQueries(unknown, row => parsed[row.Text(0)] = ParseLazily(row.Text(1))),
+            ]);
         return parsed;
     }
 

@@ -10,7 +10,8 @@ public sealed record DocumentName(string Number, DateOnly Date)
     public static DocumentName From(LegalBasis basis) => new(basis.Number, basis.Date);
 
     /// <summary>"208-qd/tw" is "208-QĐ/TW".</summary>
-    public bool Is(string number, DateOnly date) => Date == date && TextFolding.Fold(Number) == TextFolding.Fold(number);
+    public bool Is(string number, DateOnly date) =>
+        Date == date && TextFolding.Fold(Number) == TextFolding.Fold(number);
 
     public bool Is(LegalBasis? basis) => basis is not null && Is(basis.Number, basis.Date);
 
@@ -118,7 +119,10 @@ public sealed class RegulationStore(IDatabase database)
         var last = 0;
         await transaction.ReadAsync(OverrideStore.ReadingLast(found => last = found));
         var from = edition?.Edition.FirstDay ?? at.Day;
-        var entry = new OverrideEntry(last + 1, UploadedEdition.Kind, id, from, To: null, edition?.ToJson()) { At = at };
+        var entry = new OverrideEntry(last + 1, UploadedEdition.Kind, id, from, To: null, edition?.ToJson())
+        {
+            At = at,
+        };
         return OverrideStore.Adding(entry, by);
     }
 

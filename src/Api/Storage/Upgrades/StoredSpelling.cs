@@ -70,7 +70,10 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         var organisations = new List<Call>();
         await database.ReadAsync(cancel, new Query(Organisations.With(), row =>
             {
-                if (TextFolding.Fold($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4))
+                if (
+                    TextFolding.Fold($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search
+                    && search != row.Text(4)
+                )
                     organisations.Add(PutOrganisation.With(row.Int(0), search));
             }));
         if (organisations.Count > 0)

@@ -16,7 +16,8 @@ public sealed record EthnicityForm()
         yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of whom: women"), 1);
         // the country's largest group first, then the others by name, and members without an entry last
         foreach (
-            var id in context.SuffixesOf(Prefix)
+            var id in context
+                .SuffixesOf(Prefix)
                 .OrderBy(id =>
                     id switch
                     {

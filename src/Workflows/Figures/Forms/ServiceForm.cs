@@ -37,7 +37,8 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
         }
         yield return new(Badges, new("Tặng Huy hiệu Đảng", "Party badges")) { Mark = "3" };
         foreach (
-            var years in context.SuffixesOf(Badges + ".")
+            var years in context
+                .SuffixesOf(Badges + ".")
                 .OrderBy(years => years.Length)
                 .ThenBy(years => years, StringComparer.Ordinal)
         )

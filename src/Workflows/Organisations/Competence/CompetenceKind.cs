@@ -130,7 +130,13 @@ internal sealed class CompetenceKind : OverrideKind
                 .DefaultIfEmpty(new UsedAt(null));
 
     /// <summary>Describes how the deciding body would change for a member who holds no office.</summary>
-    public override Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OverrideContext before, OverrideContext after)
+    public override Text? ChangeFor(
+        OrganisationId organisation,
+        string key,
+        DateOnly on,
+        OverrideContext before,
+        OverrideContext after
+    )
     {
         if (before.Directory is not { } directory || after.Directory is not { } newDirectory)
             return null;

@@ -46,7 +46,8 @@ public sealed class CompetenceTable
     /// Returns the table with the office's overrides. On a day when a matter has an override, only the rows of that override apply.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public CompetenceTable Over(OverrideSet layer) => layer.Keys(CompetenceOverride.Kind).Any() ? new(file, layer) : this;
+    public CompetenceTable Over(OverrideSet layer) =>
+        layer.Keys(CompetenceOverride.Kind).Any() ? new(file, layer) : this;
 
     /// <summary>The matters of the table in the order of the file, followed by those that the office added.</summary>
     public ImmutableArray<Matter> Matters { get; }
@@ -223,7 +224,12 @@ public sealed class CompetenceTable
                 )
             );
 
-    private static OrganisationId ResolvePlace(string place, OrganisationId cell, DateOnly on, OrganisationDirectory directory) =>
+    private static OrganisationId ResolvePlace(
+        string place,
+        OrganisationId cell,
+        DateOnly on,
+        OrganisationDirectory directory
+    ) =>
         place switch
         {
             Places.Grassroots => directory.Place(Places.Grassroots, cell, on)!.Value,

@@ -60,7 +60,8 @@ public sealed class OrganisationMatching
         foreach (var organisation in existing)
             byCode.TryAdd(organisation.Code, organisation.Id);
         byName = existing.ToLookup(
-            organisation => (directory.ParentAt(organisation.Id, from) ?? default, SameWords.Normalize(organisation.Name)),
+            organisation =>
+                (directory.ParentAt(organisation.Id, from) ?? default, SameWords.Normalize(organisation.Name)),
             organisation => organisation.Id
         );
         matchedByCode =

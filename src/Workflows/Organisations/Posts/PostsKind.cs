@@ -88,7 +88,10 @@ internal sealed class PostsKind : OverrideKind
                     {
                         Options =
                         [
-                            .. PostWords.ToGive.Select(right => new FieldOption(WordOf(right), PostWords.Describe(right))),
+                            .. PostWords.ToGive.Select(right => new FieldOption(
+                                WordOf(right),
+                                PostWords.Describe(right)
+                            )),
                         ],
                     },
                 ],
@@ -188,9 +191,7 @@ internal sealed class PostsKind : OverrideKind
                 .PostsIn(graph)
                 .Where(named => named.Who.Role == key)
                 .Select(named => named.Node)
-                .Concat(
-                    graph.UsesOf<KindUse>().Where(use => use.Use.OfPost == key).Select(use => (string?)use.Node.Id)
-                )
+                .Concat(graph.UsesOf<KindUse>().Where(use => use.Use.OfPost == key).Select(use => (string?)use.Node.Id))
                 .Distinct()
                 .Select(node => new UsedAt(node)),
             .. graph

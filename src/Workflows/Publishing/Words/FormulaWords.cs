@@ -151,7 +151,9 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
         [
             .. properties
                 .Where(option => option.Name != leading.Name)
-                .Select(option => $"{SettingNames.Find("formula", option.Name)?.In(language)} {inRows.Describe(option.Value)}"),
+                .Select(option =>
+                    $"{SettingNames.Find("formula", option.Name)?.In(language)} {inRows.Describe(option.Value)}"
+                ),
         ];
         return options.Length == 0 ? words : $"{words} ({string.Join("; ", options)})";
     }

@@ -99,7 +99,11 @@ internal sealed class PartWords(ChangeContext context, Language language)
             { Form: PartForm.Map } => Joined(part, "; ", entry => $"{LabelOf(entry)}: {ValueOf(entry)}"),
             { ShapeName: "words" } => $"“{WithFieldNames(part, WordsOf(part))}”",
             { ShapeName: "assignee" } => Assignee(part),
-            { ShapeName: "effect" } => WithDetails(EffectNames.DescribeKind(part.Kind ?? "").In(language), part, "kind"),
+            { ShapeName: "effect" } => WithDetails(
+                EffectNames.DescribeKind(part.Kind ?? "").In(language),
+                part,
+                "kind"
+            ),
             { Key: PartReader.Duration } when DurationOf(part) is { } duration => Describe(duration),
             { Key: PartReader.ReminderPlan } when RemindersOf(part) is [_, ..] rows => string.Join(
                 "; ",

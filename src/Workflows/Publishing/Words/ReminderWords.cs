@@ -17,7 +17,10 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
     }
 
     /// <summary>One phrase for each row that is new or gone.</summary>
-    internal IEnumerable<Text> Changes(ImmutableArray<ScheduledReminder> before, ImmutableArray<ScheduledReminder> after)
+    internal IEnumerable<Text> Changes(
+        ImmutableArray<ScheduledReminder> before,
+        ImmutableArray<ScheduledReminder> after
+    )
     {
         var removed = before.Where(row => !after.Any(row.IsSameAs)).ToList();
         foreach (var row in after.Where(row => !before.Any(row.IsSameAs)))

@@ -79,7 +79,10 @@ internal sealed class ReminderScheduleForm : RuleForm<ReminderScheduleRule>
             },
         ];
 
-    private static ImmutableArray<FieldOption> RecipientOptions(ReminderScheduleRule? current, RuleFormContext context) =>
+    private static ImmutableArray<FieldOption> RecipientOptions(
+        ReminderScheduleRule? current,
+        RuleFormContext context
+    ) =>
         [
             .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(
                 who,

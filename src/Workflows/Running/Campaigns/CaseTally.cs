@@ -22,7 +22,10 @@ public sealed record CaseTally(
         [
             .. cases.Where(@case => @case.Result == Meeting.Held).Select(@case => @case.Meeting).OfType<JsonElement>(),
         ];
-        decimal[] points = [.. held.Select(sheet => Value.GetValue(sheet, VoteSheetFields.Score).Number).OfType<decimal>()];
+        decimal[] points =
+        [
+            .. held.Select(sheet => Value.GetValue(sheet, VoteSheetFields.Score).Number).OfType<decimal>(),
+        ];
         return new(
             cases.Count,
             cases

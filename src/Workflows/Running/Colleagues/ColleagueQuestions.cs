@@ -54,7 +54,9 @@ internal sealed class ColleagueQuestions(Run run) : RunPart(run)
     }
 
     private Exchange Find(string id, Func<CaseQuestion, bool> isOwn) =>
-        Exchange.List(Facts.History()).FirstOrDefault(exchange => exchange.Question.Id == id && isOwn(exchange.Question))
+        Exchange
+            .List(Facts.History())
+            .FirstOrDefault(exchange => exchange.Question.Id == id && isOwn(exchange.Question))
         ?? throw new RefusedException(ColleagueRefusals.NoSuchQuestion);
 
     private static string Required(string text, Text missing) =>

@@ -63,5 +63,8 @@ internal sealed class CorrectedDates(Run run) : RunPart(run)
 
     private (OrganisationId? Proposer, string? ProposerBody, OrganisationId Decider, string DeciderBody)? BodiesOn(
         DateOnly day
-    ) => Run.Competence.FindForPaper(day) is { } row ? (row.Proposer, row.ProposerBody, row.Decider, row.DeciderBody) : null;
+    ) =>
+        Run.Competence.FindForPaper(day) is { } row
+            ? (row.Proposer, row.ProposerBody, row.Decider, row.DeciderBody)
+            : null;
 }

@@ -155,7 +155,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         RefuseOn(errors.Without(field => !shared.ContainsKey(field)));
 
         var isUnanimous =
-            Value.GetValue(sent.Data, VoteSheetFields.For).Whole == Value.GetValue(sent.Data, VoteSheetFields.Present).Whole;
+            Value.GetValue(sent.Data, VoteSheetFields.For).Whole
+            == Value.GetValue(sent.Data, VoteSheetFields.Present).Whole;
         if (change.WithoutObjection && isUnanimous && shared[VoteSheetFields.Present] is { } present)
             shared[VoteSheetFields.For] = present.DeepClone();
         var typed = counts.EnumerateObject().Where(count => SittingFields.Counts.Contains(count.Name));
@@ -197,7 +198,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .Where(sheet => sheet is { } other && SameMeeting.IsSameRoom(typed, other));
         if (
             ofDays.Prepend(followed).FirstOrDefault(HasRoll) is not { } meeting
-            || Value.GetValue(typed, VoteSheetFields.Present).Whole != Value.GetValue(meeting, VoteSheetFields.Present).Whole
+            || Value.GetValue(typed, VoteSheetFields.Present).Whole
+                != Value.GetValue(meeting, VoteSheetFields.Present).Whole
             || VoteSheetFields.BaseByRoll(vote, meeting) is not { } @base
             || VoteSheetFields.AlsoPresentRows(@base) is not { } rows
         )
@@ -269,7 +271,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         context = context with { Typed = step.Fill(context) };
         var currentStep = context.Step with { Fields = step.CurrentFields(context), Foresees = null };
         var graded = Run.Scores.WithDefaultGrades(currentStep, context.Typed);
-        var completion = CompleteWorkItem.Create(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
+        var completion = CompleteWorkItem.Create(done.WorkItem, done.Outcome, graded, By) with
+        {
+            Comment = done.Comment,
+        };
         var data = Run.FormChecks.ReadForm(
             currentStep,
             context.Chosen,

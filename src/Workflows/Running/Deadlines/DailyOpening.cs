@@ -27,7 +27,10 @@ public static class DailyOpening
     {
         var values = ValuesOf(definition, facts, member, now);
         var once = definition.Start.Daily is { Once.IsDefault: false } daily ? daily.Once : [];
-        return string.Join('|', [definition.Id, member.Id.ToString(), .. once.Select(path => values.GetValue(path).Print())]);
+        return string.Join(
+            '|',
+            [definition.Id, member.Id.ToString(), .. once.Select(path => values.GetValue(path).Print())]
+        );
     }
 
     /// <summary>

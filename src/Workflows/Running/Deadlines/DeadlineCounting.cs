@@ -133,7 +133,9 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     internal Deadline RestartReminders(Deadline deadline) => Schedule(SkipPastReminders(deadline));
 
     internal IEnumerable<(int Index, DateOnly On, ScheduledReminder Rung)> RemindersOf(Deadline deadline) =>
-        ScheduleOf(deadline)?.ListInOrder(deadline.LateAfter, Calendar).Select((reminder, index) => (index, reminder.On, reminder.Rung))
+        ScheduleOf(deadline)
+            ?.ListInOrder(deadline.LateAfter, Calendar)
+            .Select((reminder, index) => (index, reminder.On, reminder.Rung))
         ?? [];
 
     private ReminderSchedule? ScheduleOf(Deadline deadline) =>

@@ -72,7 +72,11 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     /// <summary>Returns an error if the case has a planned date, and its first dated step is outside the period.</summary>
     internal Text? PeriodError(HumanStep step, JsonElement data)
     {
-        if (step.EventDate is not { } field || field == StepDay.FieldId || Value.GetValue(data, field).Day is not { } on)
+        if (
+            step.EventDate is not { } field
+            || field == StepDay.FieldId
+            || Value.GetValue(data, field).Day is not { } on
+        )
             return null;
         if (Definition.HumanSteps.Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id)))
             return null;

@@ -82,7 +82,10 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
             errors.Add(paper.Path, new("Đề nghị ghi số có trên bản giấy.", "Enter the number that the paper has."));
         if (!context.Step.IsConfirmed)
             return;
-        if (Value.GetValue(context.Typed, Confirmations.SecondPerson).Whole is { } second && second == origin.DoneBy?.Value)
+        if (
+            Value.GetValue(context.Typed, Confirmations.SecondPerson).Whole is { } second
+            && second == origin.DoneBy?.Value
+        )
             errors.Add(Confirmations.SecondPerson, Confirmations.OwnCount.Sentence);
         // the second person confirms what the typist has entered, so the record can name nobody else
         var isOfAnother = origin.DoneBy != By.Person && !errors.Has(DoneBy);
@@ -131,7 +134,10 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
     /// <summary>Records the objection, and notifies whoever entered the steps, has the case now, or may reopen it.</summary>
     internal Decision RecordObjection(ObjectToPaperEntry objection)
     {
-        var steps = PaperEntryRights.StepsOf(State, By.Person ?? default).OrderBy(visit => visit.Value.Number).ToArray();
+        var steps = PaperEntryRights
+            .StepsOf(State, By.Person ?? default)
+            .OrderBy(visit => visit.Value.Number)
+            .ToArray();
         RefuseUnless(steps.Length > 0, Refusal.NotAllowed);
         RequireReason(objection.Reason);
         var reason = objection.Reason!.Trim();

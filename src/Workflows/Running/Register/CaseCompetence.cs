@@ -50,7 +50,13 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// <summary>Returns the subject's category in the register on a day: one of <see cref="CompetenceTargets"/>.</summary>
     internal string? TargetOn(DateOnly on) =>
         Concerned is { } person
-            ? CompetenceTargets.Find(person, Facts.Member(person, on)?.State, IsManagedAbove(on), on, Facts.Organisations)
+            ? CompetenceTargets.Find(
+                person,
+                Facts.Member(person, on)?.State,
+                IsManagedAbove(on),
+                on,
+                Facts.Organisations
+            )
             : null;
 
     /// <summary>Returns a test of the subject's category, for one search of the table. It reads the register once for all rows.</summary>

@@ -62,7 +62,10 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     internal void CheckNominations(HumanStep step, JsonElement form, Errors errors)
     {
         var on = Run.EventDateOf(step, form);
-        Nomination[] nominations = [.. Nominations.List(Definition, step, form).Where(named => !errors.Has(named.Path))];
+        Nomination[] nominations =
+        [
+            .. Nominations.List(Definition, step, form).Where(named => !errors.Has(named.Path)),
+        ];
         // loads all records in one round trip
         _ = Facts.Members([.. nominations.Select(named => named.Person)], on < Today ? on : Today);
         foreach (var (path, person, purpose) in nominations)

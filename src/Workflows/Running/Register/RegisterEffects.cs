@@ -71,7 +71,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             if (Read(effect, row) is not { } unresolved)
             {
                 Run.PendingRegister.RollBackTo(before);
-                Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Evaluate(row).IsEmpty)];
+                Term[] lacking =
+                [
+                    .. effect.Values.Values.Where(term => effect.Each is null && term.Evaluate(row).IsEmpty),
+                ];
                 return ([], new(null, MissingValueError(effect, row), null, null, lacking));
             }
             if (Run.Bars.WithoutRemoved(Resolve(unresolved)) is not { } resolved)

@@ -355,7 +355,8 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         if (effect is not Recorded recorded || Facts.Rules.OfficeKind(recorded.Record, Today) is null)
             return effect;
         var values = JsonObject.Create(recorded.Row.Data)!;
-        values[KeptRecord.Keeper] = Value.GetValue(recorded.Row.Data, KeptRecord.Keeper).Whole ?? State.Organisation.Value;
+        values[KeptRecord.Keeper] = Value.GetValue(recorded.Row.Data, KeptRecord.Keeper).Whole
+            ?? State.Organisation.Value;
         return recorded with { Values = JsonSerializer.SerializeToElement(values) };
     }
 }

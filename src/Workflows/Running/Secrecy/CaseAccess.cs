@@ -114,7 +114,11 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
             return [.. people, .. previous.Where(row => row.As == AccessGrant.Keeps)];
         var lastMeeting = State.Visits.Values.Where(visit => visit.Body is not null).MaxBy(visit => visit.Number);
         var commission = CommissionOf(lastMeeting?.Body?.Organisation ?? State.Organisation);
-        return [.. people, new AccessGrant(0, null, "", Roles.InspectionOfficer, commission, AccessGrant.Inspects, null, end)];
+        return
+        [
+            .. people,
+            new AccessGrant(0, null, "", Roles.InspectionOfficer, commission, AccessGrant.Inspects, null, end),
+        ];
     }
 
     /// <summary>The first moment after the time that a rule gives from today.</summary>
@@ -176,7 +180,14 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 yield return Named(person, path.Split('.')[^1]);
 
             AccessGrant Handling(Assignee assignee, OrganisationId organisation) =>
-                CreateGrant(assignee.Person, assignee.Name, assignee.Role, organisation, AccessGrant.Handles, item.Step);
+                CreateGrant(
+                    assignee.Person,
+                    assignee.Name,
+                    assignee.Role,
+                    organisation,
+                    AccessGrant.Handles,
+                    item.Step
+                );
 
             AccessGrant Named(PersonId person, string role) =>
                 CreateGrant(person, Run.Names.NameOf(person), role, commission, AccessGrant.Named, item.Step);
@@ -197,7 +208,9 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         return Values()
             .GetValue(path)
             .Items.SelectMany(value =>
-                value is ObjectValue row ? columns.Select(column => Value.GetValue(row.Json, column).Whole) : [value.Whole]
+                value is ObjectValue row
+                    ? columns.Select(column => Value.GetValue(row.Json, column).Whole)
+                    : [value.Whole]
             )
             .OfType<int>()
             .Select(id => new PersonId(id));
@@ -220,7 +233,9 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
             .Organisations.PostsOf(person, Today)
             .Where(post => post.Organisation == row.Organisation)
             .Any(post =>
-                row.As == AccessGrant.Keeps ? Roles.IsOfBoard(post.Role) : Facts.Organisations.Roles.IsInspection(post.Role)
+                row.As == AccessGrant.Keeps
+                    ? Roles.IsOfBoard(post.Role)
+                    : Facts.Organisations.Roles.IsInspection(post.Role)
             );
 
     private OrganisationId CommissionOf(OrganisationId organisation) =>

@@ -36,7 +36,14 @@ internal sealed class Involvement(Run run) : RunPart(run)
         Emit(
             new AccessListChanged(
                 [
-                    Run.Access.CreateGrant(post!.Person, post.Name, post.Role, post.Organisation, AccessGrant.Asked, null) with
+                    Run.Access.CreateGrant(
+                        post!.Person,
+                        post.Name,
+                        post.Role,
+                        post.Organisation,
+                        AccessGrant.Asked,
+                        null
+                    ) with
                     {
                         Id = Run.NextId(),
                         Until = Run.Access.EndOf(HeadAccessRule),

@@ -126,7 +126,9 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     internal Sitting? SittingOf(CaseId id)
     {
         var other = Facts.OtherCase(id);
-        return Facts.FindVersion?.Invoke(other.DefinitionVersion) is { } definition ? Sitting.Find(other, definition) : null;
+        return Facts.FindVersion?.Invoke(other.DefinitionVersion) is { } definition
+            ? Sitting.Find(other, definition)
+            : null;
     }
 
     // The vote keeps its place. The sitting cannot enter it while its case is suspended.

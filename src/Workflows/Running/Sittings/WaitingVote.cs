@@ -45,6 +45,9 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     public static OfferResult Preview(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
     {
         var votes = new Run(@case, definition, facts, Actor.Clock, now).SittingVotes;
-        return Compute(() => votes.AsWaitingVote(@case.WorkItems[workItem]), onRuleFault: _ => new WaitingVote(null, false));
+        return Compute(
+            () => votes.AsWaitingVote(@case.WorkItems[workItem]),
+            onRuleFault: _ => new WaitingVote(null, false)
+        );
     }
 }

@@ -107,7 +107,9 @@ internal sealed class Assignment(Run run) : RunPart(run)
     internal Assignee Colleague(WorkItem item, PersonId to)
     {
         if (State.Circle is not null && Run.Involvement.Excluded.Contains(to))
-            throw new RefusedException(Refusal.ForField("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence));
+            throw new RefusedException(
+                Refusal.ForField("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence)
+            );
         RefuseUnless(to != Concerned, Refusal.PersonConcerned);
         RefuseUnless(
             to != item.Pending?.EnteredBy,

@@ -13,7 +13,9 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
     {
         var step = Definition.Step(item.Step);
         var initialValues = HumanStep.InitialValues(new StepContext(Run, step, item));
-        var outcome = step.Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Evaluate(initialValues).Day <= Today)?.Id;
+        var outcome = step
+            .Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Evaluate(initialValues).Day <= Today)
+            ?.Id;
         var prefill = Run.Offers.Offer(item, null).Prefill;
         var data = FormFields.Build(prefill.EnumerateObject().Where(value => !IsSuggestion(value)));
         try

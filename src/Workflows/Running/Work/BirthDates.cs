@@ -46,7 +46,11 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }
             )
         )
-            if (!errors.Has(field.Id) && Value.GetValue(data, field.Id).Day is { } born && BirthDateError(born) is { } error)
+            if (
+                !errors.Has(field.Id)
+                && Value.GetValue(data, field.Id).Day is { } born
+                && BirthDateError(born) is { } error
+            )
                 errors.Add(field.Id, error);
     }
 }

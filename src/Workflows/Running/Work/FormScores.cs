@@ -182,7 +182,9 @@ internal sealed class FormScores(Run run) : RunPart(run)
         if (ScoresAt(gates) is not { } scores)
             return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
         var sheet = new ScoreSheet(scores, id => Rule(id, on), values, ReasonForActor);
-        return sheet.Barred(values.GetValue($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
+        return sheet.Barred(
+            values.GetValue($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null
+        );
     }
 
     /// <summary>Returns the current state of every scores field in a form, for the person who fills it in.</summary>

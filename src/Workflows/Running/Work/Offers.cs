@@ -138,7 +138,9 @@ internal sealed class Offers(Run run) : RunPart(run)
 
         // a step that approves an earlier form can warn about a field of that form
         bool IsFilledIn(string path) =>
-            !(path.Contains('.', StringComparison.Ordinal) ? values.GetValue(path) : Value.GetValue(form, path)).IsEmpty;
+            !(
+                path.Contains('.', StringComparison.Ordinal) ? values.GetValue(path) : Value.GetValue(form, path)
+            ).IsEmpty;
     }
 
     private ImmutableArray<OfferedOutcome> Outcomes(HumanStep step, JsonElement form) =>
@@ -165,7 +167,10 @@ internal sealed class Offers(Run run) : RunPart(run)
         var form = typed.ValueKind == JsonValueKind.Object ? JsonObject.Create(typed)! : [];
         foreach (var field in step.Fields.Where(IsComputed))
         {
-            if (field.Prefill!.Evaluate(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
+            if (
+                field.Prefill!.Evaluate(Values(step, JsonSerializer.SerializeToElement(form))) is
+                { IsEmpty: false } computed
+            )
                 form[field.Id] = computed.ToJson();
             else
                 form.Remove(field.Id);

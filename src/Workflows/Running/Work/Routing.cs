@@ -150,7 +150,12 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (who.Person is not { } path || who.When?.Holds(Values()) == false)
             return Assignees(who, acting);
         var mayKnow = !restricted && !State.Class.IsNeedToKnow();
-        if (mayKnow && Concerned is { } person && Values().GetValue(path).Whole == person.Value && Facts.HasAccount(person))
+        if (
+            mayKnow
+            && Concerned is { } person
+            && Values().GetValue(path).Whole == person.Value
+            && Facts.HasAccount(person)
+        )
             return [new Assignee(person, State.Subject.Name, path.Split('.')[^1], State.Organisation, AsPerson)];
         return CasePerson(path, who.Own, restricted)
             ?? (who.OrElse is { } other ? Addressees(other, acting, restricted) : []);

@@ -89,7 +89,8 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
         )
             return;
         var isSameRoom =
-            SameMeeting.IsSameRoom(form, meeting) && Value.GetValue(form, Present).Whole >= Value.GetValue(meeting, Present).Whole;
+            SameMeeting.IsSameRoom(form, meeting)
+            && Value.GetValue(form, Present).Whole >= Value.GetValue(meeting, Present).Whole;
         if (!isSameRoom || BaseByRoll(context, meeting) is not { } byRoll)
             return;
         var named = AttendanceIn(form).Came.Union(ExcludedIn(form).Select(row => row.Person));

@@ -34,7 +34,9 @@ internal sealed class ElectionDay
         quorum = meeting?.Quorum;
         var states = (visit is null ? Value.Empty : Value.GetValue(visit.Data, "roll"))
             .Items.OfType<ObjectValue>()
-            .Select(row => (Who: ElectionForm.Person(row.Json, "member"), State: Value.GetValue(row.Json, "state").Print()))
+            .Select(row =>
+                (Who: ElectionForm.Person(row.Json, "member"), State: Value.GetValue(row.Json, "state").Print())
+            )
             .Where(row => row.Who is not null)
             .GroupBy(row => row.Who!.Value)
             .ToDictionary(rows => rows.Key, rows => rows.Last().State);

@@ -401,7 +401,10 @@ internal sealed class GradedBallot
             ["threshold"] = appliedRule.Cited.Vi,
             ["words"] = words.Vi,
         };
-        if (Value.GetValue(context.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
+        if (
+            Value.GetValue(context.Typed, GradedFields.Listed).IsEmpty
+            && Count() is { Running: { IsEmpty: false } sums }
+        )
             record["added"] = new JsonArray([
                 .. sums.Select(running => new JsonObject { ["name"] = running.Grade.Vi, ["sum"] = running.Sum }),
             ]);

@@ -119,7 +119,10 @@ public static class GradedFields
             .. Value
                 .GetValue(data, Votes)
                 .Items.OfType<ObjectValue>()
-                .Select((row, at) => (Value.GetValue(row.Json, Grade).Print(), Value.GetValue(row.Json, Count).Whole ?? 0, at))
+                .Select(
+                    (row, at) =>
+                        (Value.GetValue(row.Json, Grade).Print(), Value.GetValue(row.Json, Count).Whole ?? 0, at)
+                )
                 .Where(row => row.Item1.Length > 0),
         ];
 

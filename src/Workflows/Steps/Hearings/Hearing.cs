@@ -321,7 +321,9 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             select new Invitation(
                 entry.Index,
                 day.Value,
-                Value.GetValue(row, HearingFields.ReceivedOn).Day is { } received ? context.After(received, Notice) : null,
+                Value.GetValue(row, HearingFields.ReceivedOn).Day is { } received
+                    ? context.After(received, Notice)
+                    : null,
                 Value.GetValue(row, HearingFields.Answer).Print() == HearingFields.AsksDelay
                     && !Value.GetValue(row, HearingFields.Reason).IsEmpty
             ),

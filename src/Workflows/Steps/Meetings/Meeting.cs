@@ -378,7 +378,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Refuses a day outside the case's period before anybody is invited, because the result would be refused for that day.</summary>
     private static bool IsOutOfPeriod(StepContext context, JsonElement data, string field, Text name, Errors errors)
     {
-        if (Value.GetValue(data, field).Day is not { } day || context.Case.Occasion?.DateError(name, day) is not { } refusal)
+        if (
+            Value.GetValue(data, field).Day is not { } day
+            || context.Case.Occasion?.DateError(name, day) is not { } refusal
+        )
             return false;
         errors.Add(field, refusal);
         return true;
@@ -458,7 +461,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var sessions = Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record);
         var record = MeetingRecord.Build(roll, count, motions, sessions);
         if (MayBeUninvited)
-            record = MeetingRecord.WithAnnouncement(record, context, Value.GetValue(data, MeetingFields.MeetingDate).Day);
+            record = MeetingRecord.WithAnnouncement(
+                record,
+                context,
+                Value.GetValue(data, MeetingFields.MeetingDate).Day
+            );
         return new Settled(
             count.IsValid ? Held : NoMeeting,
             count.IsValid ? WithNotes(context, data, roll, count) : count.Words

@@ -121,7 +121,10 @@ public static class MeetingFields
                     // not required here: the members without a state are listed in one error above the roll
                     new(State, FieldType.Choice, new("Có mặt hay vắng", "Present or absent"))
                     {
-                        Options = [.. RollStates.All.Select(state => new FieldOption(state, RollStates.Describe(state)))],
+                        Options =
+                        [
+                            .. RollStates.All.Select(state => new FieldOption(state, RollStates.Describe(state))),
+                        ],
                     },
                     new(Reason, FieldType.Choice, new("Lý do vắng", "Reason"))
                     {

@@ -438,7 +438,8 @@ internal static class MeetingForm
                 Number(MeetingFields.NoOpinion)
             );
 
-        int? Number(string field) => typed is { } row && Value.GetValue(row, field).Number is { } number ? (int)number : null;
+        int? Number(string field) =>
+            typed is { } row && Value.GetValue(row, field).Number is { } number ? (int)number : null;
     }
 
     /// <summary>Returns the rows of a repeat that have a key, each with its index.</summary>

@@ -19,7 +19,13 @@ internal static class MeetingInvitation
     public static MeetingCalled Convened(Meeting meeting, StepContext context, JsonElement data)
     {
         var before = MeetingForm.EarlierInvitation(meeting, context);
-        return Build(meeting, context, MeetingNews.Convened, Value.GetValue(data, MeetingFields.PlannedOn).Day!.Value, data) with
+        return Build(
+            meeting,
+            context,
+            MeetingNews.Convened,
+            Value.GetValue(data, MeetingFields.PlannedOn).Day!.Value,
+            data
+        ) with
         {
             Changed = Value.GetValue(before, MeetingFields.PlannedOn).IsEmpty ? null : Changes(before, data),
             Reason = context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Voided,
@@ -153,7 +159,8 @@ internal static class MeetingInvitation
     {
         var changed = MeetingFields
             .OfConvening.Where(field =>
-                Announced.Contains(field.Id) && Value.GetValue(before, field.Id).Print() != Value.GetValue(now, field.Id).Print()
+                Announced.Contains(field.Id)
+                && Value.GetValue(before, field.Id).Print() != Value.GetValue(now, field.Id).Print()
             )
             .Select(field =>
                 field.Id == MeetingFields.Agenda

@@ -82,7 +82,9 @@ public static partial class VoteSheetFields
         Value
             .GetValue(data, Excluded)
             .Items.OfType<ObjectValue>()
-            .Select(row => (Member: Value.GetValue(row.Json, "member").Whole, Reason: Value.GetValue(row.Json, "reason").Print()))
+            .Select(row =>
+                (Member: Value.GetValue(row.Json, "member").Whole, Reason: Value.GetValue(row.Json, "reason").Print())
+            )
             .Where(row => row.Member is not null)
             .Select(row => (new PersonId(row.Member!.Value), row.Reason));
 

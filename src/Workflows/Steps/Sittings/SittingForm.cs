@@ -14,7 +14,9 @@ internal static class SittingForm
         var agenda = new Sitting(context.Case, meeting).AgendaForm;
         var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.EarlierInvitation(meeting, context);
         foreach (var field in (string[])[MeetingFields.Time, MeetingFields.Place, MeetingFields.Agenda])
-            if (Value.GetValue(invitation, field).IsEmpty && Value.GetValue(agenda, field) is { IsEmpty: false } planned)
+            if (
+                Value.GetValue(invitation, field).IsEmpty && Value.GetValue(agenda, field) is { IsEmpty: false } planned
+            )
                 ofMeeting[field] = planned.ToJson();
 
         if (ofMeeting.ContainsKey(MeetingFields.Roll))
@@ -92,7 +94,11 @@ internal static class SittingForm
             Record = record,
             Words =
                 sitting.Step.IsSitting && visit.Outcome == Meeting.Held
-                    ? Summary(Value.GetValue(record, "present").Whole, Value.GetValue(record, "summoned").Whole, results)
+                    ? Summary(
+                        Value.GetValue(record, "present").Whole,
+                        Value.GetValue(record, "summoned").Whole,
+                        results
+                    )
                     : visit.Words,
             Items = corrected,
             IsFollowUp = true,

@@ -86,7 +86,10 @@ internal sealed class SittingRoll(JsonElement form)
             if (change.Before > items + 1)
                 errors.Add(
                     $"{path}.{SittingFields.Before}",
-                    new($"Chương trình chỉ có {items} mục.", $"The agenda has only {Plural.Format(items!.Value, "item")}.")
+                    new(
+                        $"Chương trình chỉ có {items} mục.",
+                        $"The agenda has only {Plural.Format(items!.Value, "item")}."
+                    )
                 );
             if (Apply(change, present))
                 continue;

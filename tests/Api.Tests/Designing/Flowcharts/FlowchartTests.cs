@@ -83,7 +83,9 @@ public sealed class FlowchartTests(AHost host)
     public void Nothing_overlaps_or_is_cut_and_no_arrow_crosses_a_card_or_a_chip(int width, string unfolded)
     {
         foreach (var definition in ForEveryReader)
-            DiagramFaults.Of(Flowchart.Build(definition, Context).Draw(width, new(unfolded))).ShouldBeEmpty(definition.Id);
+            DiagramFaults
+                .Of(Flowchart.Build(definition, Context).Draw(width, new(unfolded)))
+                .ShouldBeEmpty(definition.Id);
     }
 
     [Fact]

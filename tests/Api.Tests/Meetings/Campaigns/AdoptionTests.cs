@@ -313,7 +313,8 @@ public abstract class AdoptionTests : IAsyncLifetime
     {
         var item = (await host.StateAsync(campaign)).WorkItems.Values.Single();
         var viewer = host.ViewerOf(ByExample.ActorOf(item));
-        var preview = await host.Get<CampaignPreview>().PreviewAsync(viewer, new(campaign, item.Id), Language.Vietnamese);
+        var preview = await host.Get<CampaignPreview>()
+            .PreviewAsync(viewer, new(campaign, item.Id), Language.Vietnamese);
         return preview.ShouldNotBeNull();
     }
 

@@ -229,7 +229,8 @@ public abstract class ServiceAccountTests(ConnectedHost host)
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
         (stored.Contains(hash), stored.Contains(token)).ShouldBe((true, false));
         await using var copy = new SqliteStore(folder.File("new.db"));
-        (await new WebhookOutbox(copy, host.Get<CaseClock>()).ListForCaseAsync(sent.Case))[0].State.ShouldBe(Webhook.Queued);
+        (await new WebhookOutbox(copy, host.Get<CaseClock>()).ListForCaseAsync(sent.Case))[0]
+            .State.ShouldBe(Webhook.Queued);
         var accounts = new ServiceAccountStore(copy);
         (await accounts.AllAsync()).ShouldContain(account => !account.IsRevoked);
         await SignInKeys.ReplaceAsync(copy);

@@ -175,7 +175,9 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     }
 
     internal static Dictionary<string, int> Counts(ImportView import) =>
-        RowStates.All.Where(state => import.Counts.Count(state) > 0).ToDictionary(state => state.Id(), import.Counts.Count);
+        RowStates
+            .All.Where(state => import.Counts.Count(state) > 0)
+            .ToDictionary(state => state.Id(), import.Counts.Count);
 
     private static Dictionary<string, int> Expected(string file, string when) =>
         Samples

@@ -147,7 +147,9 @@ public abstract partial class CorrectionTests
 
         foreach (var id in (string[])[unchanged, redone])
         {
-            var notice = (await PaperAsync(id, "decision-1")).Notices.ShouldHaveSingleItem().GetText(Language.Vietnamese);
+            var notice = (await PaperAsync(id, "decision-1"))
+                .Notices.ShouldHaveSingleItem()
+                .GetText(Language.Vietnamese);
             notice.ShouldStartWith($"Hết hiệu lực một phần. Phần về {await NameAsync(members[1])}");
             notice.ShouldEndWith("bằng văn bản số 72 ngày 05/01/2026. Các phần khác vẫn có hiệu lực.");
         }

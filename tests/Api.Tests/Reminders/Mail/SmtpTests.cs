@@ -44,7 +44,13 @@ public sealed class SmtpTests
         await using var server = await SmtpPeer.StartAsync();
         var mail = AMail.To(address);
         var meeting = new CalendarMeeting("1@tinhuy.example", 0, mail.Date, mail.Date.Day, null, "Họp", null, null);
-        await SendAsync(server.Settings(), mail with { Calendar = MeetingCalendar.Build(meeting, mail.From, mail.To[0]) });
+        await SendAsync(
+            server.Settings(),
+            mail with
+            {
+                Calendar = MeetingCalendar.Build(meeting, mail.From, mail.To[0]),
+            }
+        );
 
         var received = (await server.MailsAsync(1))[0];
         received.EnvelopeTo.ShouldBe([address]);

@@ -63,7 +63,15 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
             (
                 await office
                     .Get<FigureLists>()
-                    .FindAsync(office.Administrator, Figure.VillageHeads, null, null, missing, null, Language.Vietnamese)
+                    .FindAsync(
+                        office.Administrator,
+                        Figure.VillageHeads,
+                        null,
+                        null,
+                        missing,
+                        null,
+                        Language.Vietnamese
+                    )
             ).ShouldNotBeNull();
         (await ListAsync(false))
             .Items.Select(row => (row.Name, row.Said))

@@ -61,7 +61,10 @@ public sealed class UnfitFileTests(AHost host)
         (await host.Get<FileStore>().OfRegisterAsync(secret)).ShouldBeNull();
         var withClauses = $"select count(*) from regulations where id = '{secret}' and clauses is not null";
         (await FaultHost.CountAsync(host.Get<IStore>(), withClauses)).ShouldBe(0);
-        UploadedEdition.List(host.Get<ReferenceDataCache>().Current.Overrides).Select(text => text.Key).ShouldBe([sound]);
+        UploadedEdition
+            .List(host.Get<ReferenceDataCache>().Current.Overrides)
+            .Select(text => text.Key)
+            .ShouldBe([sound]);
         foreach (var id in new[] { sound, secret, damaged })
             (await client.DeleteAsync($"/api/regulations/{id}")).EnsureSuccessStatusCode();
     }

@@ -177,7 +177,11 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
             );
             if (found.State.Class.IsNeedToKnow())
             {
-                var delivery = (await Get<DeliveryStore>().OfCaseAsync(found.State.Id)).Find(entry, reminded, to.Person)!;
+                var delivery = (await Get<DeliveryStore>().OfCaseAsync(found.State.Id)).Find(
+                    entry,
+                    reminded,
+                    to.Person
+                )!;
                 var hasWork = found.State.WorkItems.Values.Any(item =>
                     item.Assignees.Any(holder => holder.Person == to.Person)
                 );

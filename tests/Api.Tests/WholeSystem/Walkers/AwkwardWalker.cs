@@ -96,7 +96,9 @@ internal sealed class AwkwardWalker
         var tree = office.Reference.Directory;
         var officers = tree
             .AllPosts.Select(post => post.Person)
-            .Where(person => PaperEntryRights.IsOfficer(found.State, tree, person, found.State.Organisation, office.Today))
+            .Where(person =>
+                PaperEntryRights.IsOfficer(found.State, tree, person, found.State.Organisation, office.Today)
+            )
             .Where(person => PaperEntryRights.MayBegin(found.State, found.Definition, tree, person, office.Today));
         if (officers.ToArray() is not [var officer, ..] || !await office.HasAccountAsync(officer))
             return;
@@ -244,7 +246,9 @@ internal sealed class AwkwardWalker
             MeetingFields.Motions,
             MeetingFields.MeetingDate,
         ];
-        foreach (var field in ofMeeting.Where(field => !Value.GetValue(after.Visits[work.Item.Step].Data, field).IsEmpty))
+        foreach (
+            var field in ofMeeting.Where(field => !Value.GetValue(after.Visits[work.Item.Step].Data, field).IsEmpty)
+        )
             log.Fault("a postponed meeting has a record of what happened", field);
         if (after.WorkItems.Values.Any(item => item.Step == work.Item.Step && item.Returned is not null))
             log.Fault("a postponed meeting is called returned", null);

@@ -96,7 +96,14 @@ public class WalkedOffice : AHost
             en = shipped.En,
         };
         var content = JsonSerializer.SerializeToElement(value);
-        var entry = new OverrideEntry(Reference.Overrides.Last + 1, OverrideKinds.Rule, rule, shipped.From, null, content)
+        var entry = new OverrideEntry(
+            Reference.Overrides.Last + 1,
+            OverrideKinds.Rule,
+            rule,
+            shipped.From,
+            null,
+            content
+        )
         {
             At = Get<CaseClock>().Now,
         };

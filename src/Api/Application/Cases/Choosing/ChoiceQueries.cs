@@ -102,7 +102,10 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
         yield return filter;
         string[] words =
         [
-            .. TextFolding.Fold(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(SearchWords.MaxWords),
+            .. TextFolding
+                .Fold(filter.Query)
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Take(SearchWords.MaxWords),
         ];
         var among = filter.Cells ?? OrganisationSearch.InReach(context);
         for (var nameLength = 0; nameLength < words.Length; nameLength++)

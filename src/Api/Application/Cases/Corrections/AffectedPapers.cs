@@ -103,7 +103,9 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
         var filled =
             from field in found.Definition.Step(correction.Step).Fields
             where field.Type is FieldType.Text or FieldType.LongText
-            where Value.GetValue(correction.Before, field.Id).IsEmpty && !Value.GetValue(correction.Data, field.Id).IsEmpty
+            where
+                Value.GetValue(correction.Before, field.Id).IsEmpty
+                && !Value.GetValue(correction.Data, field.Id).IsEmpty
             let words = typed.GetValueOrDefault(ofStep + field.Id)
             where words is not null && words != BlankIds.LeftBlank
             select KeyValuePair.Create(field.Id, words);

@@ -64,7 +64,12 @@ public sealed class CorrectionQueries(
         var sent = rights.SentAt(step)!;
         var (state, item) = AsIfOpen(found, sent);
         var data = typed is { } shown ? FormFields.Over(sent.Data, shown) : sent.Data;
-        var offer = await dryRuns.OfferAsync(state, item.Id, Actors.FromViewer(viewer, state.Organisation, context), data);
+        var offer = await dryRuns.OfferAsync(
+            state,
+            item.Id,
+            Actors.FromViewer(viewer, state.Organisation, context),
+            data
+        );
 
         var named = FormMembers.WithoutKnownName([(found.Definition.Step(step).Fields, sent.Data)], context);
         context = context with { Members = await members.NamesAsync(named) };

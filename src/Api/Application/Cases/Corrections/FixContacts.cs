@@ -50,7 +50,9 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        var paper = CasePapers.List(found.Entries, found.Definition, context).Find(candidate => candidate.Id == paperId);
+        var paper = CasePapers
+            .List(found.Entries, found.Definition, context)
+            .Find(candidate => candidate.Id == paperId);
         if (paper?.Number is null)
             return null;
         var help = await ForPaperAsync(new AffectedPaper(paper, []), paper.Step, found, context);

@@ -267,6 +267,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                 SameDayMeeting = other.Visit.Sitting is null ? held : null,
             };
 
-        private Actor ActorIn(MeetingStep other) => Actors.FromViewer(context.Viewer, other.State.Organisation, context);
+        private Actor ActorIn(MeetingStep other) =>
+            Actors.FromViewer(context.Viewer, other.State.Organisation, context);
     }
 }

@@ -85,7 +85,13 @@ internal static class OfferedPeople
     private static VoteBase Marked(VoteBase voters, DistinctNames names) =>
         voters with
         {
-            Counted = [.. voters.Counted.Select(voter => voter with { Name = names.GetName(voter.Member, voter.Name) })],
-            Excluded = [.. voters.Excluded.Select(voter => voter with { Name = names.GetName(voter.Member, voter.Name) })],
+            Counted =
+            [
+                .. voters.Counted.Select(voter => voter with { Name = names.GetName(voter.Member, voter.Name) }),
+            ],
+            Excluded =
+            [
+                .. voters.Excluded.Select(voter => voter with { Name = names.GetName(voter.Member, voter.Name) }),
+            ],
         };
 }

@@ -200,7 +200,9 @@ public sealed class DailyOpenings(
             return true;
         var earlier = await reads.SubjectsOfAsync(definition.Id, record.Id, cancel);
         return !earlier.Any(past =>
-            daily.Once.All(path => AreEqual(values.GetValue(path), new SubjectValues(past, current, today).GetValue(path)))
+            daily.Once.All(path =>
+                AreEqual(values.GetValue(path), new SubjectValues(past, current, today).GetValue(path))
+            )
         );
     }
 

@@ -208,7 +208,9 @@ public sealed class SuggestionFinder(
         var facts = PeriodOpenings.FactsWith(current, preloaded);
         var found = new List<FoundSuggestion>();
         var inUse = current.InUse;
-        foreach (var (subject, place) in subjects.Where(candidate => inUse.IsInUse(definition.Id, candidate.Place, now.Day)))
+        foreach (
+            var (subject, place) in subjects.Where(candidate => inUse.IsInUse(definition.Id, candidate.Place, now.Day))
+        )
         foreach (var suggestion in await SuggestedAsync(subject, place))
             if (!await IsCoveredAsync(definition, place, suggestion.Occasion, now.Day))
                 found.Add(

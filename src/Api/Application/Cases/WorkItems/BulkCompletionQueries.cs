@@ -363,7 +363,12 @@ public sealed class BulkCompletionQueries(
         ];
         if (voted.Length == 0)
             return SheetQuota.From(sheet, isDecided, others: [], language);
-        var others = await lists.OtherRowsAsync(key, voted, Actors.FromViewer(viewer, key.Organisation, context), context);
+        var others = await lists.OtherRowsAsync(
+            key,
+            voted,
+            Actors.FromViewer(viewer, key.Organisation, context),
+            context
+        );
         return SheetQuota.From(sheet, isDecided, [.. others.Values], language);
     }
 

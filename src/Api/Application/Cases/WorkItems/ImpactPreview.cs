@@ -54,7 +54,10 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         var sentences = new List<Text>();
         if (posts > 0)
             sentences.Add(
-                new($"{context.Number(posts)} chức danh ở đó kết thúc.", $"{Plural.Format(posts, "post")} there will end.")
+                new(
+                    $"{context.Number(posts)} chức danh ở đó kết thúc.",
+                    $"{Plural.Format(posts, "post")} there will end."
+                )
             );
         if (open > 0)
             sentences.Add(

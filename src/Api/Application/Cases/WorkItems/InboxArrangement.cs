@@ -111,7 +111,8 @@ internal sealed record InboxArrangement(
         {
             var organisation = OrganisationName(row.Organisation);
             var part = row.Part is null ? "" : CaseLabels.Part(row.Step, row.Part, definitionOf(row), context);
-            var text = $"{row.Search} {TextFolding.Fold(organisation)} {TextFolding.Fold(StepName(row))} {TextFolding.Fold(part)}";
+            var text =
+                $"{row.Search} {TextFolding.Fold(organisation)} {TextFolding.Fold(StepName(row))} {TextFolding.Fold(part)}";
             return words.All(word => text.Contains(word, StringComparison.Ordinal));
         }
 

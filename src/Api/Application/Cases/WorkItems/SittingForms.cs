@@ -112,7 +112,9 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             var line = SittingItemView.From(item with { Name = name }, context) with { Position = items.Count + 1 };
             if (!open.TryGetValue(line.Id, out var vote))
             {
-                items.Add(new(line.With(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemTreatments.NotCalled));
+                items.Add(
+                    new(line.With(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemTreatments.NotCalled)
+                );
                 continue;
             }
             var entry = typed.TryGetValue(line.Id, out var row) ? row : item.Entry;
@@ -129,7 +131,14 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                     ItemTreatments.Own => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
                     ItemTreatments.PutOff => view with
                     {
-                        Fields = FieldViews.Build(PostponementFields, FormSources.None with { Values = entry }, context),
+                        Fields = FieldViews.Build(
+                            PostponementFields,
+                            FormSources.None with
+                            {
+                                Values = entry,
+                            },
+                            context
+                        ),
                     },
                     _ => view,
                 }

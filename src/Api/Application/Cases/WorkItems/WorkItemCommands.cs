@@ -327,7 +327,11 @@ public sealed class WorkItemCommands(
         )
             return CommandResult.Refused(Refusals.NotFound);
         return CaseCommands.Result(
-            await runner.RunAsync(key.Case, command(Actors.FromViewer(viewer, found.State.Organisation, context)), idempotency)
+            await runner.RunAsync(
+                key.Case,
+                command(Actors.FromViewer(viewer, found.State.Organisation, context)),
+                idempotency
+            )
         );
     }
 }

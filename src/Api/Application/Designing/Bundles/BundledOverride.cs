@@ -53,7 +53,11 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
     /// A rule keeps the dates of its legal basis. A template changes from today, so earlier papers print as before.
     /// The file's content also starts today where a later entry of this office would hide it.
     /// </summary>
-    private static List<ProposedOverride> ChangesOf(ProposedOverride[] lines, OverrideKind kind, OverrideContext context)
+    private static List<ProposedOverride> ChangesOf(
+        ProposedOverride[] lines,
+        OverrideKind kind,
+        OverrideContext context
+    )
     {
         var today = context.Today;
         var changes = lines.Where(line => !line.IsKnown && (kind.HasBasis || line.From > today)).ToList();

@@ -66,7 +66,9 @@ internal sealed class PendingOverrides
         var restored =
             from entry in entered
             where overrides.Standing(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
-            where OverridableItem.Find(OverrideKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore) is not null
+            where
+                OverridableItem.Find(OverrideKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore)
+                    is not null
             let earlier = layerBefore.Find(entry.Kind, entry.Key, entry.From)
                 ?? entry with
                 {

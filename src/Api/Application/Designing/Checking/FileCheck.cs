@@ -72,7 +72,9 @@ public sealed class FileCheck
                 problems.AddRange(trial?.Run(file) ?? []);
             }
             else if (areAllRead)
-                problems.Add(file.File.ReportProblem("$.procedure", Severity.Error, $"There is no procedure “{id}”. [scenario]"));
+                problems.Add(
+                    file.File.ReportProblem("$.procedure", Severity.Error, $"There is no procedure “{id}”. [scenario]")
+                );
         }
     }
 

@@ -25,7 +25,9 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         var facts = ReferenceDataCache.CheckFacts(data, office.Today);
         var ofOverrides = office
             .OverridesIn(definition)
-            .Faults.Select(fault => procedure.File.ReportProblem($"$.{ProcedureBundle.Property}", Severity.Error, fault.En));
+            .Faults.Select(fault =>
+                procedure.File.ReportProblem($"$.{ProcedureBundle.Property}", Severity.Error, fault.En)
+            );
         List<FileProblem> problems =
         [
             .. ofOverrides,
@@ -57,7 +59,11 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         var findings =
             from finding in rehearsal.Findings.Concat(gaps.List(rehearsal))
             let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
-            select procedure.File.ReportProblem(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
+            select procedure.File.ReportProblem(
+                procedure.PathOf(finding.Node),
+                severity,
+                $"{finding.Sentence.En} [rehearsal]"
+            );
         return rehearsal.IsCutShort ? findings.Append(CutShort(rehearsal)) : findings;
     }
 

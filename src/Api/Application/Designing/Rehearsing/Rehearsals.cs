@@ -55,7 +55,11 @@ public sealed class Rehearsals(
         return ViewOf(draft, run, MayBlock(draft));
     }
 
-    public async Task<RehearsalView> RehearseMoveAsync(Definition draft, MoveRehearsal? move, CancellationToken cancel) =>
+    public async Task<RehearsalView> RehearseMoveAsync(
+        Definition draft,
+        MoveRehearsal? move,
+        CancellationToken cancel
+    ) =>
         move is null
             ? ViewOf(draft, null, mayBlock: false)
             : ViewOf(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));

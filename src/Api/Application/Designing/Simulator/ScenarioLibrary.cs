@@ -83,7 +83,9 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
                 if (simulation is not null)
                     coverage = simulation
                         .Run.Province.Cases.Where(@case => @case.Definition == workflow.Definition)
-                        .Aggregate(coverage, (sum, @case) => sum.With(Coverage.Compute(workflow.Definition, @case.Events)));
+                        .Aggregate(coverage, (sum, @case) =>
+                            sum.With(Coverage.Compute(workflow.Definition, @case.Events))
+                        );
             }
         }
         return new RunAnswer(items, SimulationViews.CoverageOf(coverage));

@@ -59,7 +59,9 @@ public sealed class ScenarioReview(
     {
         var rulesOf = await runs.RulesAsync(cancel);
         var updated = new Dictionary<string, string>();
-        foreach (var file in (await scenarios.ListAsync(definition.Id, cancel)).Where(file => files.Contains(file.Name)))
+        foreach (
+            var file in (await scenarios.ListAsync(definition.Id, cancel)).Where(file => files.Contains(file.Name))
+        )
         {
             var review = await ReviewAsync(file, rulesOf(file), definition, cancel);
             if (review.Report.Failed.Any(variant => variant.Updates.Count > 0))

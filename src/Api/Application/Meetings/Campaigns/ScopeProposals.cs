@@ -22,7 +22,10 @@ public sealed class ScopeProposals(
     /// <summary>Returns the rows for the adjusting form; null if nothing has changed. Call it only for a user who may adjust the scope.</summary>
     public async Task<JsonElement?> ProposeAsync(CaseId @case, string step, CancellationToken cancel = default)
     {
-        if ((await campaigns.ListForCaseAsync(@case, cancel)).FirstOrDefault(stored => stored.Step == step) is not { } campaign)
+        if (
+            (await campaigns.ListForCaseAsync(@case, cancel)).FirstOrDefault(stored => stored.Step == step)
+            is not { } campaign
+        )
             return null;
         var today = clock.Today;
         var rows = new List<Dictionary<string, object>>();

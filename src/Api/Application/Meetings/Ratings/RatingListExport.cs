@@ -34,7 +34,10 @@ internal sealed class RatingListExport(RatingLists lists, RatingFigures figures)
                 new(language.Say("Đang xem xét lại", "Under review"), 12),
             ],
             Paged
-                .AllAsync(cursor => lists.FindAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel)
+                .AllAsync(
+                    cursor => lists.FindAsync(viewer, query, grade, underReview, cursor, language, cancel),
+                    cancel
+                )
                 .Select<RatingView, SheetValue[]>(rating =>
                     [
                         rating.Name,

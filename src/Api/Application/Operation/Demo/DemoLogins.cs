@@ -19,7 +19,12 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
 {
     internal DateOnly Today => clock.Today;
 
-    internal async Task<DemoLogin?> FindForPostAsync(string role, OrganisationId place, string address, Language language)
+    internal async Task<DemoLogin?> FindForPostAsync(
+        string role,
+        OrganisationId place,
+        string address,
+        Language language
+    )
     {
         foreach (var holder in referenceData.Current.Directory.Holders(role, place, Today))
             if (await accounts.FindByPersonAsync(holder.Person) is { Enabled: true } account)

@@ -23,7 +23,11 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
     private static HealthFinding CheckBackup(TimeSpan? age)
     {
         if (age <= MaxBackupAge)
-            return HealthFinding.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was made in the last 24 hours");
+            return HealthFinding.Fine(
+                Backup,
+                "Đã sao lưu trong một ngày qua",
+                "A backup was made in the last 24 hours"
+            );
         Text state = age is { Days: var days }
             ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {Plural.Format(days, "day")} old")
             : new("Chưa sao lưu lần nào", "No backup has been made yet");
@@ -63,7 +67,11 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
     private static HealthFinding CheckCopy(TimeSpan? age)
     {
         if (age <= MaxBackupAge)
-            return HealthFinding.Fine(Copy, "Bản sao lưu mới nhất đã có ở nơi khác", "A recent backup is kept elsewhere");
+            return HealthFinding.Fine(
+                Copy,
+                "Bản sao lưu mới nhất đã có ở nơi khác",
+                "A recent backup is kept elsewhere"
+            );
         var state = new Text(
             "Chưa có bản sao lưu mới ở ngoài ổ đĩa này",
             "No recent backup is kept away from this disk"

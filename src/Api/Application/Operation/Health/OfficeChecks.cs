@@ -20,7 +20,8 @@ internal sealed class OfficeChecks(
     /// <summary>A time limit that starts this many days before a new year can end in that year.</summary>
     private const int DaysAhead = 90;
 
-    public async Task<HealthFinding[]> RunAsync() => [await CheckTasksAsync(), await CheckApproversAsync(), CheckHolidays()];
+    public async Task<HealthFinding[]> RunAsync() =>
+        [await CheckTasksAsync(), await CheckApproversAsync(), CheckHolidays()];
 
     private async Task<HealthFinding> CheckTasksAsync()
     {
@@ -51,7 +52,11 @@ internal sealed class OfficeChecks(
             ? new("Cấp tỉnh", "The province")
             : new("Đảng ủy", "The committee");
         if (active >= TwoPersonRule.ApproversNeeded)
-            return HealthFinding.Fine(Approvers, $"{office.Vi} có đủ người duyệt quyền", $"{office.En} has enough approvers");
+            return HealthFinding.Fine(
+                Approvers,
+                $"{office.Vi} có đủ người duyệt quyền",
+                $"{office.En} has enough approvers"
+            );
         Text state =
             active == 0
                 ? new($"{office.Vi} không có ai duyệt quyền được", $"{office.En} has no approvers")

@@ -30,7 +30,11 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
             .Order(StringComparer.Ordinal)
             .ToArray();
         if (expired is [])
-            return HealthFinding.Fine(Revocation, "Danh sách thu hồi chứng thư còn hạn", "The revocation lists are current");
+            return HealthFinding.Fine(
+                Revocation,
+                "Danh sách thu hồi chứng thư còn hạn",
+                "The revocation lists are current"
+            );
         var files = string.Join(", ", expired);
         return Failure(new($"Danh sách thu hồi chứng thư đã hết hạn: {files}", $"Expired revocation lists: {files}"));
     }

@@ -27,7 +27,11 @@ internal sealed class SafetyChecks(
     private HealthFinding CheckKeys()
     {
         if (databaseKey.IsSet && backupKey.IsSet)
-            return HealthFinding.Fine(Keys, "Dữ liệu và bản sao lưu đều có khóa", "The database and the backups have keys");
+            return HealthFinding.Fine(
+                Keys,
+                "Dữ liệu và bản sao lưu đều có khóa",
+                "The database and the backups have keys"
+            );
         var missing = databaseKey.IsSet ? "Backup:Key" : "Database:Key";
         return new(Keys, Urgency.Now, new($"Chưa có khóa mã hóa {missing}", $"The key {missing} is missing"))
         {

@@ -38,7 +38,11 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
     }
 
     /// <summary>A name server that does not answer says nothing about the record.</summary>
-    private static async Task<HealthFinding> CheckAsync(string id, string domain, Func<string, Task<HealthFinding>> check)
+    private static async Task<HealthFinding> CheckAsync(
+        string id,
+        string domain,
+        Func<string, Task<HealthFinding>> check
+    )
     {
         try
         {

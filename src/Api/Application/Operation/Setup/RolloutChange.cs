@@ -66,7 +66,11 @@ public sealed record RolloutChange(
         if (Cells.Any(cell => Topic.All.All(group => group.Id != cell?.Group)))
             return Refusal.Invalid("cells", "Không có nhóm quy trình này.", "Group not found.");
         if (Cells.Any(cell => cell is { Units: [], LaterUnits: false }))
-            return Refusal.ForField("units", "missing", new("Đề nghị chọn ít nhất một đơn vị.", "Choose at least one unit."));
+            return Refusal.ForField(
+                "units",
+                "missing",
+                new("Đề nghị chọn ít nhất một đơn vị.", "Choose at least one unit.")
+            );
         var known = RolloutSwitches.UnitsOn(today, directory).Select(unit => unit.Value);
         if (Cells.SelectMany(cell => cell.Units ?? []).Except(known).Any())
             return Refusal.Invalid(

@@ -91,7 +91,9 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         var groups = new List<StaffingGroup>();
         foreach (var place in listed.GroupBy(row => new OrganisationId(row.Organisation.Id)))
         {
-            var roles = directory.Roles.ListForType(directory.TypeAt(place.Key, viewer.Today)).Remove(Roles.Administrator);
+            var roles = directory
+                .Roles.ListForType(directory.TypeAt(place.Key, viewer.Today))
+                .Remove(Roles.Administrator);
             StaffingRow[] rows = [.. roles.SelectMany(role => RowsOf(role, place))];
             var needsNames = rows.Any(row => row is { Holder: null, IsOptional: false });
             var members = needsNames ? await search.PeopleAsync(viewer, new(place.Key), language) : Choices.None;

@@ -19,7 +19,8 @@ public sealed class TestEmail(
 {
     public bool IsConfigured => transport.IsConfigured;
 
-    public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.FindByPersonAsync(viewer.Person))?.Email;
+    public async Task<string?> AddressOfAsync(Viewer viewer) =>
+        (await accounts.FindByPersonAsync(viewer.Person))?.Email;
 
     /// <param name="address">the viewer's own address, which is saved if it is new; null: use the stored address</param>
     public async Task<Result<MailTrialView>> SendAsync(Viewer viewer, string? address, Language language)

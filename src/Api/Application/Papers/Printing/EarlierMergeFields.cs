@@ -180,7 +180,8 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
     private string NameOf(OrganisationId id) =>
         Organisations.Find(id)?.Named(context.Now).Name ?? Organisations.NameOf(id);
 
-    private static string GradeOf(Visit visit) => visit.Found is { } found ? Value.GetValue(found, "gradeName").Print() : "";
+    private static string GradeOf(Visit visit) =>
+        visit.Found is { } found ? Value.GetValue(found, "gradeName").Print() : "";
 
     private static string LongDay(DateOnly day) =>
         day.ToString(

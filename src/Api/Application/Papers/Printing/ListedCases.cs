@@ -160,11 +160,7 @@ public sealed class ListedCases(
 
     /// <summary>By organisation, then by post, then by name.</summary>
     /// <param name="context">at the time of the paper, so that a later change of a name does not move its rows</param>
-    internal static ImmutableArray<ListedCase> Sort(
-        IEnumerable<ListedCase> rows,
-        DateOnly on,
-        ViewContext context
-    ) =>
+    internal static ImmutableArray<ListedCase> Sort(IEnumerable<ListedCase> rows, DateOnly on, ViewContext context) =>
         [
             .. rows.OrderBy(
                     row => context.Organisations.Find(row.State.Organisation)?.Named(context.Now).Name,

@@ -547,7 +547,9 @@ public sealed class MergeFieldBuilder(
     {
         if (Value.GetValue(row, "member").Whole is { } member)
             return Namesakes.GetName(new PersonId(member), name);
-        return Value.GetValue(row, "subject").Whole is { } subject ? Namesakes.InCaseName(new PersonId(subject), name) : name;
+        return Value.GetValue(row, "subject").Whole is { } subject
+            ? Namesakes.InCaseName(new PersonId(subject), name)
+            : name;
     }
 
     private Dictionary<string, object?> BuildVote(VoteRecord vote, Visit visit)
@@ -620,7 +622,9 @@ public sealed class MergeFieldBuilder(
         if (data.ValueKind != JsonValueKind.Object)
             return mergeFields;
         foreach (
-            var (field, view) in fields.Zip(FieldViews.Build(fields, FormSources.None with { Values = data }, vietnamese))
+            var (field, view) in fields.Zip(
+                FieldViews.Build(fields, FormSources.None with { Values = data }, vietnamese)
+            )
         )
         {
             if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } text)

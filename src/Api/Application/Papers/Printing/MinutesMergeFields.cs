@@ -136,7 +136,9 @@ internal sealed class MinutesMergeFields(
     private void AddTally(string repeat, string nameColumn, string votesColumn, int? all)
     {
         var printedRows = mergeFields.GetValueOrDefault(repeat) as List<Dictionary<string, object?>> ?? [];
-        var counts = FormValue(repeat).Items.OfType<ObjectValue>().Select(row => Value.GetValue(row.Json, votesColumn).Whole);
+        var counts = FormValue(repeat)
+            .Items.OfType<ObjectValue>()
+            .Select(row => Value.GetValue(row.Json, votesColumn).Whole);
         var tally = printedRows.Zip(counts, (row, votes) => new Dictionary<string, object?>(row)
             {
                 ["name"] = row.GetValueOrDefault(nameColumn),

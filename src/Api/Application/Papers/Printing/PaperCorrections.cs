@@ -69,7 +69,15 @@ public sealed class PaperCorrections(
             )
                 continue;
             var names = await members.NamesAsync(FormChanges.UnnamedMembers(step, found.Definition, context));
-            var changes = FormChanges.Describe(step, found.Definition, seesPrivate: false, context with { Members = names });
+            var changes = FormChanges.Describe(
+                step,
+                found.Definition,
+                seesPrivate: false,
+                context with
+                {
+                    Members = names,
+                }
+            );
             var stated = changes.Where(difference.States).DefaultIfEmpty();
             corrections.AddRange(stated.Select(change => new LaterCorrection(entry.At.Day, change)));
         }

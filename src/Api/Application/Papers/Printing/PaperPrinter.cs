@@ -17,7 +17,11 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// The text of a paper and the rule values that it is based on. It is stored as JSON, so its property names must never change.
 /// </summary>
 /// <param name="Assumed">values that have no known legal text</param>
-public sealed record PaperContent(string Html, ImmutableArray<PaperSetting> Grounds, ImmutableArray<PaperSetting> Assumed)
+public sealed record PaperContent(
+    string Html,
+    ImmutableArray<PaperSetting> Grounds,
+    ImmutableArray<PaperSetting> Assumed
+)
 {
     /// <summary>Null if the paper was stored without a signature.</summary>
     public PaperSignature? Signature { get; init; }

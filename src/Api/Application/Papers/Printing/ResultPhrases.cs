@@ -85,7 +85,10 @@ internal static partial class ResultPhrases
         return $"{title} {string.Join(", ", elected)} trúng cử{open}";
 
         string NameIn(JsonElement row) =>
-            names.GetName(new(Value.GetValue(row, "member").Whole ?? 0), PersonNames.Written(Value.GetValue(row, "name").Print()));
+            names.GetName(
+                new(Value.GetValue(row, "member").Whole ?? 0),
+                PersonNames.Written(Value.GetValue(row, "name").Print())
+            );
     }
 
     [GeneratedRegex(@"^[^\d:]+: ")]

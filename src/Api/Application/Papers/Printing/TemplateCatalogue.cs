@@ -43,7 +43,10 @@ public sealed class TemplateCatalogue
         // the same overrides give the same templates on any day, so they are the cache key
         var cacheKey = string.Join(
             ' ',
-            overrides.Keys(TemplateKind.Kind).Select(key => overrides.Find(TemplateKind.Kind, key, day)?.Number).OfType<int>()
+            overrides
+                .Keys(TemplateKind.Kind)
+                .Select(key => overrides.Find(TemplateKind.Kind, key, day)?.Number)
+                .OfType<int>()
         );
         if (cacheKey.Length == 0)
             return shippedTemplates;

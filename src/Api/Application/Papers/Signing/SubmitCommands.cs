@@ -67,7 +67,9 @@ public sealed class SubmitCommands(
     )
     {
         var items = await signing.ItemsAsync(document.Keys.Select(key => key.Case));
-        var states = caseDrafts.Select(draft => ApprovalStates.Determine(draft, items.GetValueOrDefault(draft.Ready.Work)));
+        var states = caseDrafts.Select(draft =>
+            ApprovalStates.Determine(draft, items.GetValueOrDefault(draft.Ready.Work))
+        );
         if (states.All(state => state is SigningStates.Waiting or SigningStates.Approved))
             return [];
 

@@ -350,7 +350,9 @@ internal sealed class MemberLineMatcher(
             return WithState(line, staged, RowState.Error, CellOutOfReach);
         if (rules.FaultsOf(known.Known.Record, record).FirstOrDefault() is { } fault)
             return WithState(line, staged, RowState.Error, fault.Sentence);
-        var card = compared.Changes.Any(change => change.Field is LineComparison.CardNumber or LineComparison.PersonalId);
+        var card = compared.Changes.Any(change =>
+            change.Field is LineComparison.CardNumber or LineComparison.PersonalId
+        );
         return staged with
         {
             // A person who was removed by undoing an import comes back with the earlier record.

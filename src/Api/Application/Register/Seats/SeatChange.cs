@@ -12,7 +12,8 @@ public sealed record SeatEntry(
     DateOnly? To = null
 )
 {
-    public static SeatEntry FromSeat(BodyMember seat) => new(seat.Organisation, seat.Body, seat.Person, seat.From, seat.To);
+    public static SeatEntry FromSeat(BodyMember seat) =>
+        new(seat.Organisation, seat.Body, seat.Person, seat.From, seat.To);
 }
 
 /// <summary>Gives seats, removes seats, or does both to correct their days.</summary>

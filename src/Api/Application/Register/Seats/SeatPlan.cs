@@ -137,7 +137,8 @@ internal sealed class SeatPlan(
         }
     }
 
-    private bool WasHeld(BodyMember seat) => HoldingOf(SeatEntry.FromSeat(seat)).Before.Any(held => held.Includes(seat));
+    private bool WasHeld(BodyMember seat) =>
+        HoldingOf(SeatEntry.FromSeat(seat)).Before.Any(held => held.Includes(seat));
 
     private Holding HoldingOf(SeatEntry entry)
     {

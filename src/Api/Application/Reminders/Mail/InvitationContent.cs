@@ -10,7 +10,11 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class InvitationContent
 {
-    public static MailContent Compose(InvitationMail invitation, MailContext context, IReadOnlyList<WaitingStep> openSteps)
+    public static MailContent Compose(
+        InvitationMail invitation,
+        MailContext context,
+        IReadOnlyList<WaitingStep> openSteps
+    )
     {
         var meeting = invitation.Called;
         var day = meeting.On.Describe(context.Language);

@@ -26,7 +26,8 @@ internal sealed record MorningItems(
     /// <summary>For a preview: the unpublished workflow of its case.</summary>
     public Definition? Draft { get; init; }
 
-    public string NameOf(CaseSummary summary) => CaseNameTranslation.TranslateForEmail(Language, summary, ReferenceData);
+    public string NameOf(CaseSummary summary) =>
+        CaseNameTranslation.TranslateForEmail(Language, summary, ReferenceData);
 
     public MailItem DescribeTask(MorningTask task)
     {

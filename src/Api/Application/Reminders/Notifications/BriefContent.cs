@@ -8,7 +8,12 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 internal static class BriefContent
 {
     /// <param name="others">the notices of the same morning</param>
-    public static MailContent Compose(Brief brief, IEnumerable<MailSection> others, MailLinks addresses, Language language)
+    public static MailContent Compose(
+        Brief brief,
+        IEnumerable<MailSection> others,
+        MailLinks addresses,
+        Language language
+    )
     {
         var topNews = brief.News.Take(SituationView.MaxNews).Select(NewsItem);
         MailSection[] sections =

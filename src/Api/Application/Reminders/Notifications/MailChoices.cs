@@ -65,7 +65,9 @@ public sealed class MailChoices(
 
     private static IEnumerable<string> Allowed(ReferenceData current, DateOnly today) =>
         Optional
-            .Where(option => current.Rules.GetValue(option.Rule, today, current.Province).Content is FlagRule { On: true })
+            .Where(option =>
+                current.Rules.GetValue(option.Rule, today, current.Province).Content is FlagRule { On: true }
+            )
             .Select(option => option.Rhythm)
             .Prepend(MailChoice.Daily);
 }

@@ -227,7 +227,10 @@ public sealed class MorningMails(
     }
 
     /// <summary>Keeps only the reported lines whose email has really been sent.</summary>
-    private static IEnumerable<ReportedDeadline> OnlySent(IEnumerable<ReportedDeadline> mailed, IEnumerable<OutboxMail> unsent) =>
+    private static IEnumerable<ReportedDeadline> OnlySent(
+        IEnumerable<ReportedDeadline> mailed,
+        IEnumerable<OutboxMail> unsent
+    ) =>
         unsent.Select(mail => (DateOnly?)mail.QueuedAt.Day).Min() is { } first
             ? mailed.Where(line => line.On < first)
             : mailed;

@@ -26,7 +26,10 @@ internal sealed class OverdueUnitItems(MorningItems morning)
                 )
                 : "",
             Button: new(Say("Xem", "View"), morning.Addresses.GetUrl(list.Address)),
-            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Longest delay: {Plural.Format(unit.Days, "working day")}"),
+            State: Say(
+                $"Lâu nhất {unit.Days} ngày làm việc",
+                $"Longest delay: {Plural.Format(unit.Days, "working day")}"
+            ),
             Pressing: true
         );
     }

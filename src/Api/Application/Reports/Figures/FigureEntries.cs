@@ -38,8 +38,10 @@ public sealed class FigureEntries(
     );
 
     /// <inheritdoc cref="FigureEntryStore.ListAsync"/>
-    public Task<ImmutableArray<FigureEntry>> ListAsync(OrganisationId organisation, CancellationToken cancel = default) =>
-        store.ListAsync(organisation, cancel);
+    public Task<ImmutableArray<FigureEntry>> ListAsync(
+        OrganisationId organisation,
+        CancellationToken cancel = default
+    ) => store.ListAsync(organisation, cancel);
 
     /// <inheritdoc cref="FigureEntryStore.TargetsAsync"/>
     public Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(

@@ -116,7 +116,9 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
     {
         if (
             FigureEntry.BaseOf(found.Known.Period, found.Entries) is not { } start
-            || found.Known.Resolve(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number), context.Language)
+            || found
+                .Known.Resolve(Figure.Members, found.Entries)
+                .Number.GrowthSince(new(start.Number), context.Language)
                 is not { } growth
         )
             return null;

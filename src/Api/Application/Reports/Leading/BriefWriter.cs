@@ -77,7 +77,10 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
         if (!changes.IsEmpty)
             return $"{changes[0].Title}: {changes[0].State}";
         return overview.LateFigure.Number.N is > 0 and var late
-            ? context.Say($"Vẫn còn {late} việc quá hạn", $"{Plural.Format(late, "task is", "tasks are")} still overdue")
+            ? context.Say(
+                $"Vẫn còn {late} việc quá hạn",
+                $"{Plural.Format(late, "task is", "tasks are")} still overdue"
+            )
             : context.Say("Số liệu không đổi", "No change in the figures");
     }
 

@@ -187,7 +187,11 @@ public sealed class FollowUpCommands(
         if (answered.PromisedDay < today || answered is { Asks: FollowUpReplyKinds.NewDay, PromisedDay: null })
             return Refusal.Invalid("day", "Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.");
         if (!answered.IsAnswered || answered is { Asks: FollowUpReplyKinds.Reason, Answer: null })
-            return Refusal.ForField("answer", "required", new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay."));
+            return Refusal.ForField(
+                "answer",
+                "required",
+                new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay.")
+            );
         return TooLong(answered.Answer, "answer");
     }
 

@@ -21,7 +21,11 @@ public sealed record FollowUpOffer(
 public sealed class FollowUpOffers(OverdueTaskStore deadlines, FollowUpStore followUps, ViewContexts views)
 {
     /// <returns>one offer for each deadline, the earliest first</returns>
-    public async Task<IReadOnlyList<FollowUpOffer>> ListAsync(Viewer viewer, IEnumerable<string> cases, Language language)
+    public async Task<IReadOnlyList<FollowUpOffer>> ListAsync(
+        Viewer viewer,
+        IEnumerable<string> cases,
+        Language language
+    )
     {
         if (!viewer.May(PostRight.Lead))
             return [];

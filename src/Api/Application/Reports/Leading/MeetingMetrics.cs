@@ -41,7 +41,9 @@ internal sealed class MeetingMetrics(
         [
             .. Enumerable
                 .Range(-11, 12)
-                .Select(offset => MeetingPeriods.GetPeriod(new DateOnly(today.Year, today.Month, 1).AddMonths(offset), 1)),
+                .Select(offset =>
+                    MeetingPeriods.GetPeriod(new DateOnly(today.Year, today.Month, 1).AddMonths(offset), 1)
+                ),
         ];
 
     public IReadOnlyList<OwedMeeting> Owed(OrganisationId unit, Period month) =>

@@ -216,7 +216,9 @@ public sealed class SearchQueries(
         return
         [
             .. found
-                .OrderByDescending(member => $" {TextFolding.Fold(member.Name)}".EndsWith(ending, StringComparison.Ordinal))
+                .OrderByDescending(member =>
+                    $" {TextFolding.Fold(member.Name)}".EndsWith(ending, StringComparison.Ordinal)
+                )
                 .ThenByDescending(member => member.Name.Contains(reading.What, StringComparison.OrdinalIgnoreCase)),
         ];
     }

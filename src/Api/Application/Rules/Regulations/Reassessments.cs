@@ -124,7 +124,9 @@ public sealed class Reassessments(
             return data.Rules.Knows(rule) ? new(data, [rule], ReferenceData.UnknownFounding) : null;
         if (data.Regulations.FirstOrDefault(uploaded => uploaded.Id == regulation) is not { } text)
             return null;
-        var citing = data.Overrides.Entries.Where(entry => entry.Kind == OverrideKinds.Rule && text.Name.Is(entry.Basis));
+        var citing = data.Overrides.Entries.Where(entry =>
+            entry.Kind == OverrideKinds.Rule && text.Name.Is(entry.Basis)
+        );
         return new(data, [.. citing.Select(RuleOf)], text.Edition.FirstDay);
     }
 
@@ -160,7 +162,9 @@ public sealed class Reassessments(
         var procedures = new HashSet<string>();
         foreach (var rule in question.Rules)
             procedures.UnionWith(
-                (await uses.ListAsync(OverrideKinds.Find(OverrideKinds.Rule)!, rule, cancel)).Select(use => use.Definition.Id)
+                (await uses.ListAsync(OverrideKinds.Find(OverrideKinds.Rule)!, rule, cancel)).Select(use =>
+                    use.Definition.Id
+                )
             );
         return await store.CandidatesAsync(viewer.ForReads(), [.. procedures], question.From, cancel);
     }

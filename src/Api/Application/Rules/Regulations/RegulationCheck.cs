@@ -22,7 +22,13 @@ internal sealed record RegulationCheck(
 }
 
 /// <summary>A value as it is on the first day on which the regulation concerns it.</summary>
-internal sealed record CheckedValue(OverridableItem Thing, ContentPeriod Held, DateOnly From, RuleValue Rule, SoughtValue Sought)
+internal sealed record CheckedValue(
+    OverridableItem Thing,
+    ContentPeriod Held,
+    DateOnly From,
+    RuleValue Rule,
+    SoughtValue Sought
+)
 {
     public const string Confirmed = "confirmed",
         Changed = "changed",

@@ -142,7 +142,9 @@ public sealed class RegulationChecks(
     {
         var dayBefore = regulation.Edition.FirstDay.AddDays(-1);
         return value.Thing.On(dayBefore) is { Entry: not null, Basis: { } basis } held
-            && UploadedEdition.List(data.Overrides).Any(own => own.Key == regulation.Id && own.WasCalled(Generation.FromBasis(basis)))
+            && UploadedEdition
+                .List(data.Overrides)
+                .Any(own => own.Key == regulation.Id && own.WasCalled(Generation.FromBasis(basis)))
             && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 

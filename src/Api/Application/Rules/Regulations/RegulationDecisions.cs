@@ -103,7 +103,12 @@ public sealed class RegulationDecisions(
     }
 
     /// <summary>The override that a decision would store.</summary>
-    internal Result<OverrideEntry> EntryOf(Viewer viewer, RegulationCheck check, CheckedValue value, ValueDecision decision)
+    internal Result<OverrideEntry> EntryOf(
+        Viewer viewer,
+        RegulationCheck check,
+        CheckedValue value,
+        ValueDecision decision
+    )
     {
         if (decision.Decision is not (ValueDecision.Confirm or ValueDecision.Take))
             return UnknownDecision;
@@ -170,9 +175,7 @@ public sealed class RegulationDecisions(
     /// <summary>The override also covers later days that only carried the old text forward. It ends where a newer source begins.</summary>
     private static DateOnly? LastDayOf(CheckedValue value, DateOnly issued)
     {
-        var newer = value.Thing.Laid.FirstOrDefault(period =>
-            period.From > value.From && period.Basis?.Date > issued
-        );
+        var newer = value.Thing.Laid.FirstOrDefault(period => period.From > value.From && period.Basis?.Date > issued);
         return newer?.From?.AddDays(-1) ?? value.Thing.Laid[^1].To;
     }
 

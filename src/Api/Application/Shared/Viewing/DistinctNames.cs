@@ -37,7 +37,10 @@ public sealed class DistinctNames(NamesakeGroups groups, Language language, View
     /// <summary>Puts the note into the name of a case: "Lò Văn An, năm 2026". A title without the name stays as it is.</summary>
     public string InCaseName(PersonId? subject, string caseName)
     {
-        if (subject is not { } person || Array.Find(groups.ListWith(person), other => other.Id == person) is not { } own)
+        if (
+            subject is not { } person
+            || Array.Find(groups.ListWith(person), other => other.Id == person) is not { } own
+        )
             return caseName;
         if (NameIn(caseName) != own.Name)
             return caseName;

@@ -179,7 +179,8 @@ internal static class CaseEndpoints
         Caller caller,
         FlowchartQueries flowcharts
     ) =>
-        ParseId(id) is { } @case && await flowcharts.FindForCaseAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case
+        && await flowcharts.FindForCaseAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found.ToView())
             : caller.Refuse(Refusal.NoSuchCase);
 

@@ -76,7 +76,10 @@ internal static class CorrectionEndpoints
         StepCorrectionRequest body,
         Caller caller,
         CorrectionCommands corrections
-    ) => caller.OkOrRefuse(await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.ToCorrection(step), caller.Language));
+    ) =>
+        caller.OkOrRefuse(
+            await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.ToCorrection(step), caller.Language)
+        );
 
     /// <summary>
     /// Returns <c>corrected</c>, or <c>proposed</c> if a higher-level officer must approve. A change that affects a
@@ -92,7 +95,12 @@ internal static class CorrectionEndpoints
         CorrectionCommands corrections
     )
     {
-        var result = await corrections.CorrectAsync(caller.Viewer, IdOf(id), body.ToCorrection(step), caller.Idempotency());
+        var result = await corrections.CorrectAsync(
+            caller.Viewer,
+            IdOf(id),
+            body.ToCorrection(step),
+            caller.Idempotency()
+        );
         return result is RunResult.Done done
             ? TypedResults.Ok(new StepCorrectionAnswer(done.Answer.Outcome!))
             : caller.Refuse(CaseCommands.Result(result).Refusal!);

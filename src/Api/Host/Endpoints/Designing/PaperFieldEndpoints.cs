@@ -60,7 +60,11 @@ internal static class PaperFieldEndpoints
         var fields = PaperWording.FieldsOf(definition, paper);
         return TypedResults.Ok(
             fields
-                .Select(field => new DraftPaperField(field.Path, TextView.From(field.Label), TextView.From(field.Group)))
+                .Select(field => new DraftPaperField(
+                    field.Path,
+                    TextView.From(field.Label),
+                    TextView.From(field.Group)
+                ))
                 .ToArray()
         );
     }

@@ -15,5 +15,6 @@ internal sealed record PaperFormat(
     public static readonly PaperFormat Pdf = new(PdfFile.ContentType, "pdf", PdfFile.Write);
 
     /// <summary>A route that names no format gives Word.</summary>
-    public static PaperFormat Detect(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<PaperFormat>() ?? Word;
+    public static PaperFormat Detect(HttpContext http) =>
+        http.GetEndpoint()?.Metadata.GetMetadata<PaperFormat>() ?? Word;
 }

@@ -100,7 +100,8 @@ internal static class OverrideEndpoints
         ViewContexts views,
         CaseClock clock
     ) =>
-        OverrideKinds.Find(kind) is { } known && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
+        OverrideKinds.Find(kind) is { } known
+        && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
             ? TypedResults.Ok(
                 new OverrideFormView(
                     OverrideFields.Build(fields, filled, views.Context(caller.Viewer, caller.Language)),

@@ -87,5 +87,6 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
     /// <summary>The CSS class that marks a field with an error; empty if it has none.</summary>
     public string CssAt(string path) => ByPath.ContainsKey(path) ? "wrong" : "";
 
-    public string? GetMessage(string path) => ByPath.TryGetValue(path, out var sentences) ? string.Join(" ", sentences) : null;
+    public string? GetMessage(string path) =>
+        ByPath.TryGetValue(path, out var sentences) ? string.Join(" ", sentences) : null;
 }

@@ -6,7 +6,11 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Turns what was typed into a form that is no longer open into text, so that the user can copy it elsewhere.</summary>
 internal static class InputSummary
 {
-    public static IReadOnlyList<FieldView> Build(IReadOnlyList<FieldView> fields, JsonElement typed, Language language) =>
+    public static IReadOnlyList<FieldView> Build(
+        IReadOnlyList<FieldView> fields,
+        JsonElement typed,
+        Language language
+    ) =>
         [
             .. fields.Select(field =>
                 field with

@@ -17,7 +17,10 @@ internal static class CaseVisibility
     )
     {
         var rows = @case.Circle!.Values.Where(scope.Matches).ToArray();
-        if (rows.Length == 0 || @case.Circle.Values.Any(row => row.As == AccessGrant.Involved && row.Person == scope.Person))
+        if (
+            rows.Length == 0
+            || @case.Circle.Values.Any(row => row.As == AccessGrant.Involved && row.Person == scope.Person)
+        )
             return null;
         var visibleSteps = definitions.Find(@case.DefinitionVersion)?.Circle?.Sees;
         var steps = new HashSet<string>();

@@ -14,7 +14,9 @@ internal static class FactQueries
     public static (Query Query, Func<object?> Answer)? Find(FactKey key, Instant now) =>
         key switch
         {
-            MemberFact or FormerCellFact => QueryPerson(HistoryOwnerOf(key)!.Value, rows => FromHistory(key, rows, now)),
+            MemberFact or FormerCellFact => QueryPerson(HistoryOwnerOf(key)!.Value, rows =>
+                FromHistory(key, rows, now)
+            ),
             AccountFact account => QueryAccount(account),
             RollFact roll => QueryRoll(roll),
             CellFact cell => QueryCell(cell),
@@ -49,9 +51,12 @@ internal static class FactQueries
         var related = keys.OfType<RelatedFact>().ToArray();
         Query[] queries =
         [
-            .. StepStatements.ReadHistories.BuildQueries(unread, row => historyOf[row.Person(5)].Add(MemberJson.Read(row))),
-            .. StepStatements.ReadAccounts.BuildQueries(keys.OfType<AccountFact>().Select(account => account.Person), row =>
-                accounts.Add(row.Person(0))
+            .. StepStatements.ReadHistories.BuildQueries(unread, row =>
+                historyOf[row.Person(5)].Add(MemberJson.Read(row))
+            ),
+            .. StepStatements.ReadAccounts.BuildQueries(
+                keys.OfType<AccountFact>().Select(account => account.Person),
+                row => accounts.Add(row.Person(0))
             ),
             .. records.Queries(),
             .. requests.Select(request => request.Query),

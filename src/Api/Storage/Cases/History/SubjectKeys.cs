@@ -12,7 +12,9 @@ internal static class SubjectKeys
     /// Returns the key for which only one case may exist: the subject, with the period and the values that its opening names.
     /// </summary>
     public static byte[] Create(Subject subject, Occasion? occasion, byte[] key) =>
-        occasion is null ? Create(subject, key) : Hashes.Keyed(key, Create(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
+        occasion is null
+            ? Create(subject, key)
+            : Hashes.Keyed(key, Create(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
 
     /// <summary>
     /// Returns the key that may have one open case per procedure. For a member it is the person number. For an applicant, whose number may

@@ -53,7 +53,9 @@ internal static class CaseAccessStatements
             yield return PutGrant.With(
                 row.CaseId,
                 row.Number,
-                row is { Part: AccessGrant.Involved, Person: { } involved } ? Stored(involved, after, cipher) : row.Person,
+                row is { Part: AccessGrant.Involved, Person: { } involved }
+                    ? Stored(involved, after, cipher)
+                    : row.Person,
                 cipher.Encrypt(row.Name),
                 row.Role,
                 row.Organisation,

@@ -127,7 +127,9 @@ public static class Projection
             VoidMeetingsFrom(before, entry)
         )
         {
-            AccessGrants = (before?.Circle ?? after.Circle) is null ? [] : [.. ProjectAccessGrants(before, after, entry)],
+            AccessGrants = (before?.Circle ?? after.Circle) is null
+                ? []
+                : [.. ProjectAccessGrants(before, after, entry)],
             FormerAssignees = [.. formerAssignees],
             PapersEnteredAgain = [.. entry.Events.Only<PaperIssued>().Where(issued => issued.Replaces is not null)],
             CreatesAccessList = before is { Circle: null } && after.Circle is not null,

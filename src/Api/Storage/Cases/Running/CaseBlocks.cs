@@ -139,7 +139,17 @@ internal sealed class CaseBlocks(
             {
                 var snapshot = current;
                 Task<StepRows> BuildRowsAsync() =>
-                    entryRows.BuildCallsAsync(before, accepted, command, definition, snapshot, loader, unitPath, head, null);
+                    entryRows.BuildCallsAsync(
+                        before,
+                        accepted,
+                        command,
+                        definition,
+                        snapshot,
+                        loader,
+                        unitPath,
+                        head,
+                        null
+                    );
                 // register rows must read the register's history right now; all other rows are built in parallel with the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {
@@ -176,7 +186,9 @@ internal sealed class CaseBlocks(
     {
         var stored = new Dictionary<CaseId, StoredCase>();
         long version = 0;
-        await transaction.ReadAsync([.. StepStatements.ReadCases.BuildQueries(commands.Select(command => command.Case), Add)]);
+        await transaction.ReadAsync([
+            .. StepStatements.ReadCases.BuildQueries(commands.Select(command => command.Case), Add),
+        ]);
         return ([.. commands.Select(command => stored.GetValueOrDefault(command.Case))], version);
 
         void Add(Row row)

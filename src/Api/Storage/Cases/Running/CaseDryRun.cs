@@ -102,7 +102,16 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return [.. results.Cast<Offered>().Select(result => result.Offer)];
 
         OfferResult Evaluate(SheetDryRun row, Definition definition, Facts facts) =>
-            OfferWork.Preview(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed, row.SharesExamples);
+            OfferWork.Preview(
+                row.Case,
+                definition,
+                facts,
+                row.Item.Id,
+                row.By,
+                clock.Now,
+                row.Typed,
+                row.SharesExamples
+            );
     }
 
     /// <summary>Returns the short offer that a long sheet shows for each row.</summary>

@@ -84,7 +84,9 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                 StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
             );
         foreach (var undone in entry.Events.Only<RegisterUndone>())
-            rows.AddRange(await UndoRows.BuildCallsAsync(undone, after.Id, entry.Number, current.Directory, loader, now));
+            rows.AddRange(
+                await UndoRows.BuildCallsAsync(undone, after.Id, entry.Number, current.Directory, loader, now)
+            );
         if (entry.Events.Any(@event => @event is RegisterChanged))
             await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
         rows.AddRange(

@@ -15,7 +15,12 @@ internal static class InterruptedDrafts
         "update drafts set item = $3:int where case_id = $1:case and item = $2:int"
     );
 
-    public static async Task<List<Call>> BuildCallsAsync(CaseState before, CaseState after, CaseEntry entry, FactLoader loader)
+    public static async Task<List<Call>> BuildCallsAsync(
+        CaseState before,
+        CaseState after,
+        CaseEntry entry,
+        FactLoader loader
+    )
     {
         var calls = new List<Call>();
         // the undo of a closing in bulk brings the work back

@@ -109,7 +109,18 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             decision,
             definition,
             decision is Accepted accepted
-                ? () => entryRows.BuildCallsAsync(before, accepted, command, definition, current, loader, unitPath, head, null)
+                ? () =>
+                    entryRows.BuildCallsAsync(
+                        before,
+                        accepted,
+                        command,
+                        definition,
+                        current,
+                        loader,
+                        unitPath,
+                        head,
+                        null
+                    )
                 : null
         );
     }

@@ -184,7 +184,10 @@ internal sealed class StepPlanner(
                 continue;
             return step.Definition.Class.IsNeedToKnow()
                 ? new(Refusal.ForField(field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence))
-                : new(Refusal.ForField(field, OpeningPlanner.AlreadyOpen.Code, OpeningPlanner.AlreadyOpen.Sentence), other);
+                : new(
+                    Refusal.ForField(field, OpeningPlanner.AlreadyOpen.Code, OpeningPlanner.AlreadyOpen.Sentence),
+                    other
+                );
         }
         return null;
     }

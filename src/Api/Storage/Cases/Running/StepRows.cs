@@ -60,7 +60,8 @@ internal sealed class StepRows(DataCipher cipher)
 
     public void AddCase(CaseState? before, CaseState after, string unitPath, bool moved)
     {
-        var state = after.IsClosed || after.Version == 1 ? null : cipher.Encrypt(Packed.Pack(CaseJson.WriteUtf8(after)));
+        var state =
+            after.IsClosed || after.Version == 1 ? null : cipher.Encrypt(Packed.Pack(CaseJson.WriteUtf8(after)));
         var digest = after.IsClosed ? Hashes.Compute(CaseJson.WriteUtf8(after)) : null;
         var faults = after.Faults.Count();
         var isRestricted = after.Class.IsNeedToKnow();

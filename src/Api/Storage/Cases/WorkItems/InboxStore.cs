@@ -244,7 +244,10 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var names = new Dictionary<CaseId, string>();
-        await database.ReadAllAsync(CampaignNames.BuildQueries(launching, row => names.TryAdd(row.Case(0), row.Text(1))), cancel);
+        await database.ReadAllAsync(
+            CampaignNames.BuildQueries(launching, row => names.TryAdd(row.Case(0), row.Text(1))),
+            cancel
+        );
         return names;
     }
 

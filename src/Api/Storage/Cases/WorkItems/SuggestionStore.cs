@@ -277,5 +277,6 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     }
 
     /// <summary>The key that the case gets when somebody opens it.</summary>
-    public byte[] KeyOf(Subject subject, Occasion occasion) => SubjectKeys.Create(subject, occasion, settings.SubjectKey);
+    public byte[] KeyOf(Subject subject, Occasion occasion) =>
+        SubjectKeys.Create(subject, occasion, settings.SubjectKey);
 }

@@ -261,7 +261,9 @@ public sealed class CampaignStore(IDatabase database)
     public async Task<StoredCampaign[]> ListWholeAsync(CampaignHead[] heads, CancellationToken cancel)
     {
         var found = new Dictionary<(CaseId, string), StoredCampaign>();
-        var queries = ReadMany.BuildQueries(heads.Select(head => head.Id), row => found[(row.Case(0), row.Text(1))] = Read(row));
+        var queries = ReadMany.BuildQueries(heads.Select(head => head.Id), row =>
+            found[(row.Case(0), row.Text(1))] = Read(row)
+        );
         await database.ReadAsync(cancel, [.. queries]);
         return [.. heads.Select(head => found.GetValueOrDefault((head.Id, head.Step))).OfType<StoredCampaign>()];
     }

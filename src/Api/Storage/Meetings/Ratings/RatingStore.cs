@@ -260,7 +260,8 @@ public sealed class RatingStore(IDatabase database)
     private static RatingHistoryRow HistoryRowOf(Row row)
     {
         using var data = JsonDocument.Parse(row.Text(3));
-        string? TextAt(string name) => Value.GetValue(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
+        string? TextAt(string name) =>
+            Value.GetValue(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
         return new(
             row.Int(0),
             row.Text(1),

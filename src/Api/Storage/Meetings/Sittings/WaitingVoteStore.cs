@@ -64,7 +64,8 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
     public async Task<IReadOnlyList<CaseId>> RestrictedAsync(ReadScope scope, OrganisationId committee, DateOnly day)
     {
         await using var db = database.Open();
-        return await AccessFilter.CasesWithRestrictedAccess(db, scope)
+        return await AccessFilter
+            .CasesWithRestrictedAccess(db, scope)
             .Where(id =>
                 db.WorkItems.Any(item => item.CaseId == id && item.State == WorkItemRow.Open)
                 || db.Set<MeetingRow>()

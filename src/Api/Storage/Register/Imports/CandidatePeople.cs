@@ -70,7 +70,9 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
     /// <summary>Adds everybody who shares a name or a number with one of these lines.</summary>
     public async Task AddMatchingAsync(IReadOnlyCollection<SoughtPerson> lines)
     {
-        var memberNumbers = lines.Select(line => SameWords.Normalize(line.MemberNumber)).Where(number => number.Length > 0);
+        var memberNumbers = lines
+            .Select(line => SameWords.Normalize(line.MemberNumber))
+            .Where(number => number.Length > 0);
         var holders = await HeldNumbers.HoldersAsync(read, HeldNumbers.OfMember, memberNumbers);
         var found = holders.SelectMany(people => people).ToList();
         Query[] queries =
@@ -113,7 +115,9 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
             var cards = new Dictionary<PersonId, (long Personal, long Card)>();
             var records = new Dictionary<PersonId, (string Json, bool CoversDay)>();
             await read([
-                .. ReadCards.BuildQueries(block, row => cards[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)),
+                .. ReadCards.BuildQueries(block, row =>
+                    cards[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)
+                ),
                 .. ReadHistories.BuildQueries(block, row => Choose(records, row)),
             ]);
             foreach (var person in block.Where(records.ContainsKey))

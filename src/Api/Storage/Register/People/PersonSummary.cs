@@ -28,7 +28,9 @@ public sealed record PersonSummary(PersonId Id, string Name, string State, Organ
     public static async Task<List<PersonSummary>> NamedAsync(IDatabase database, IEnumerable<string> names)
     {
         var found = new List<PersonSummary>();
-        foreach (var query in ByName.BuildQueries(names.Select(name => TextFolding.Fold(name)), row => found.Add(From(row))))
+        foreach (
+            var query in ByName.BuildQueries(names.Select(name => TextFolding.Fold(name)), row => found.Add(From(row)))
+        )
             await database.ReadAsync(default, query);
         return found;
     }

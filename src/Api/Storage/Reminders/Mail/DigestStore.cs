@@ -198,7 +198,10 @@ public sealed class DigestStore(IDatabase database)
         InsertLine.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
     private static (PersonId Person, ReportedDeadline Line) ReadLine(Row row) =>
-        (row.Person(0), new ReportedDeadline(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5)));
+        (
+            row.Person(0),
+            new ReportedDeadline(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5))
+        );
 
     private static readonly Dictionary<string, Consequence> Consequences = Enum.GetValues<Consequence>()
         .ToDictionary(NameOf);

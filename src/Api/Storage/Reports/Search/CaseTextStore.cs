@@ -32,7 +32,9 @@ public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referen
         var readingHistories = StoredCases.ReadHistories.BuildQueries(ids, row =>
             histories[row.Case(row.LastColumn)].Add(Entries.Read(row))
         );
-        var readingPapers = ReadPapers.BuildQueries(withPapers ? ids : [], row => papers.Add(FrozenPaperStore.Read(row)));
+        var readingPapers = ReadPapers.BuildQueries(withPapers ? ids : [], row =>
+            papers.Add(FrozenPaperStore.Read(row))
+        );
         await database.ReadAsync(cancel, [.. readingHistories, .. readingPapers]);
         // another host may have published the version of one of these cases
         var definitions = (await referenceData.RefreshAsync(cancel)).Definitions;

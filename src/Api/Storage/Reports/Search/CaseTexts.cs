@@ -55,7 +55,11 @@ internal sealed partial class CaseTexts(
     }
 
     /// <summary>A list is left out, because most readers may see only some of its rows.</summary>
-    private IEnumerable<CasePassage> ListForPapers(CaseState redacted, IEnumerable<FrozenPaper> papers, string[] hidden) =>
+    private IEnumerable<CasePassage> ListForPapers(
+        CaseState redacted,
+        IEnumerable<FrozenPaper> papers,
+        string[] hidden
+    ) =>
         from frozen in papers.OrderBy(paper => paper.Paper, StringComparer.Ordinal)
         where frozen is { IsOpen: true, Listed: 0 }
         let numbers = string.Join(", ", ValidNumbers(frozen, redacted))

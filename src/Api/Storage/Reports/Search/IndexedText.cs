@@ -54,7 +54,8 @@ internal sealed record IndexedText(TextHead Head, string Words)
     /// <summary>Nearly all cases recur. They are found by their member, unit, procedure or period.</summary>
     public static bool HasTitle(CaseState @case) => @case.Occasion?.Period is null && !@case.Class.IsNeedToKnow();
 
-    public static string TitleOf(CaseState @case) => TextFolding.Fold($"{@case.Number} {@case.Title} {@case.Subject.Name}");
+    public static string TitleOf(CaseState @case) =>
+        TextFolding.Fold($"{@case.Number} {@case.Title} {@case.Subject.Name}");
 
     public static IEnumerable<IndexedText> ListForCase(CaseState @case, CasePassage[] passages)
     {

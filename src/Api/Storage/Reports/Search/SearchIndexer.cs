@@ -94,7 +94,10 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
         async Task ReadAsync(CaseId[] batch)
         {
             var found = await texts.ReadAsync(batch, withPapers: true, cancel);
-            IndexedText[] ofBatch = [.. found.SelectMany(@case => IndexedText.ListForCase(@case.State, @case.Passages))];
+            IndexedText[] ofBatch =
+            [
+                .. found.SelectMany(@case => IndexedText.ListForCase(@case.State, @case.Passages)),
+            ];
             wanted.AddRange(ofBatch);
         }
     }

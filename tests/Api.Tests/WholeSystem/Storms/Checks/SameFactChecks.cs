@@ -78,7 +78,8 @@ internal sealed class SameFactChecks(Office office, TrackedCases cases)
                 chair
             );
         var fitsRoll =
-            Value.GetValue(vote.Data, VoteSheetFields.Present).Whole <= Value.GetValue(held.Record!.Value, "attended").Whole;
+            Value.GetValue(vote.Data, VoteSheetFields.Present).Whole
+            <= Value.GetValue(held.Record!.Value, "attended").Whole;
         Agree("the number present", meeting, item.Number, true, fitsRoll);
         if (vote is not { Vote: { } count, Outcome: Vote.Reached or Vote.NotReached })
             return;

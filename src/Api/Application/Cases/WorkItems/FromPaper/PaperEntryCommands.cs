@@ -85,16 +85,22 @@ public sealed class PaperEntryCommands(
             return Refusal.NoSuchCase;
         var tree = views.Context(viewer, Language.Vietnamese).Organisations;
         return
-            PaperEntryRights.RefusalToBegin(found.State, found.Definition, tree, viewer.Person, viewer.Today) is { } refusal
+            PaperEntryRights.RefusalToBegin(found.State, found.Definition, tree, viewer.Person, viewer.Today)
+                is { } refusal
             ? refusal
             : found.State;
     }
 
     private async Task<PaperEntryForm> FormAsync(CaseState state, PaperEntryRequest request, ViewContext context)
     {
-        var arePapersChecked = Value.GetValue(request.Papers ?? CaseJson.Empty, PaperEntryRequest.Checked).YesNo == true;
+        var arePapersChecked =
+            Value.GetValue(request.Papers ?? CaseJson.Empty, PaperEntryRequest.Checked).YesNo == true;
         var entry = new PaperEntry(request.Until, request.Steps ?? CaseJson.Empty, arePapersChecked);
-        var plan = await dryRun.PaperPlanAsync(state, Actors.FromViewer(context.Viewer, state.Organisation, context), entry);
+        var plan = await dryRun.PaperPlanAsync(
+            state,
+            Actors.FromViewer(context.Viewer, state.Organisation, context),
+            entry
+        );
         var offers = await namesakes.MarkAsync([.. plan.Steps.Select(step => step.Offer)], context);
         var steps = plan.Steps.Zip(offers, (step, offer) => step with { Offer = offer });
         return new(state, views.Definition(state), request, plan with { Steps = [.. steps] });

@@ -59,7 +59,12 @@ public sealed class StepPreviews(
     ViewContexts views
 )
 {
-    public async Task<StepPreview> PreviewAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
+    public async Task<StepPreview> PreviewAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Language language
+    )
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return new([], Refusal.AlreadyDone);

@@ -22,5 +22,6 @@ public sealed record Unfolding(string Value)
     internal Unfolding Within(PathTree tree) =>
         this == All ? All : From([.. tree.Steps.Values.Select(step => step.Number).Intersect(Numbers).Except([""])]);
 
-    private static Unfolding From(string[] numbers) => numbers.Length == 0 ? None : new(string.Join(Separator, numbers));
+    private static Unfolding From(string[] numbers) =>
+        numbers.Length == 0 ? None : new(string.Join(Separator, numbers));
 }

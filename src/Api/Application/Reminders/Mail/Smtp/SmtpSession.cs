@@ -153,7 +153,9 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     private void SetTimeout(TimeSpan timeout) => Timeout = (int)timeout.TotalMilliseconds;
 
     private SmtpOutcome? FaultOf(Exception fault, CancellationToken cancellation) =>
-        cancellation.IsCancellationRequested ? null : SmtpOutcome.From(fault, stage, TimeSpan.FromMilliseconds(Timeout));
+        cancellation.IsCancellationRequested
+            ? null
+            : SmtpOutcome.From(fault, stage, TimeSpan.FromMilliseconds(Timeout));
 
     /// <summary>Records the result for a recipient. Only the first result counts.</summary>
     private void RecordResult(SmtpOutcome outcome, string? address = null)

@@ -38,7 +38,10 @@ public sealed class FormReports(
             Grades = Grades(current, period),
             Noted = await factStore.ListAsync(period, cancel),
             Admissions = await factStore.AdmissionsAsync(
-                register.ForPeriod(period).Moves.Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
+                register
+                    .ForPeriod(period)
+                    .Moves.Where(move => move.Kind == MemberMoves.Admitted)
+                    .Select(move => move.Person),
                 cancel
             ),
         };

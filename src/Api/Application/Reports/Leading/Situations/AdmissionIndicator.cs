@@ -47,7 +47,10 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         if (!use.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
             return new(Signal.NotInUse);
         var overview = Top with { Unit = unit };
-        return Judgement.Determine(Top.IsYearStart ? overview.LastYearSignal : overview.PaceSignal, FigureOf(unit).Number);
+        return Judgement.Determine(
+            Top.IsYearStart ? overview.LastYearSignal : overview.PaceSignal,
+            FigureOf(unit).Number
+        );
     }
 
     public override UnitFigure FigureOf(OrganisationId unit)

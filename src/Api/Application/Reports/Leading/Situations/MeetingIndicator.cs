@@ -165,7 +165,9 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
 
     /// <summary>The latest first.</summary>
     private IEnumerable<Period> WeakMonths(OrganisationId unit) =>
-        Meetings.ClosedMonths.Reverse().TakeWhile(month => Thresholds.JudgeMeetings(InTime(unit, month)) >= Signal.Watch);
+        Meetings
+            .ClosedMonths.Reverse()
+            .TakeWhile(month => Thresholds.JudgeMeetings(InTime(unit, month)) >= Signal.Watch);
 
     /// <summary>Says "at least" if the count covers all loaded months.</summary>
     private string Months(int count) =>

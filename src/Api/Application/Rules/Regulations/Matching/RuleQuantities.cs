@@ -70,7 +70,11 @@ public static class RuleQuantities
         form["sentence"] = Rewritten(value.Vi);
         form["short"] = value.ShortVi is null ? null : Rewritten(value.ShortVi);
         form["sentenceEn"] = places.Aggregate(value.En, (english, place) =>
-            Regex.Replace(english, $@"\b{place.Quantity.Figure}(?![0-9/])", stated.ConvertToUnitOf(place.Quantity).Figure)
+            Regex.Replace(
+                english,
+                $@"\b{place.Quantity.Figure}(?![0-9/])",
+                stated.ConvertToUnitOf(place.Quantity).Figure
+            )
         );
 
         StatedQuantity[] PlacesIn(string sentence) =>

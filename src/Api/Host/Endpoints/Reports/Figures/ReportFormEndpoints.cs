@@ -66,7 +66,8 @@ internal static class ReportFormEndpoints
         FormQueries forms
     ) =>
         ResolveScope(unit, period, caller, forms) is var (organisation, reportPeriod)
-        && await forms.FindAsync(caller.Viewer, organisation, reportPeriod, caller.Language, caller.Aborted) is { } found
+        && await forms.FindAsync(caller.Viewer, organisation, reportPeriod, caller.Language, caller.Aborted)
+            is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusals.NotFound);
 

@@ -241,7 +241,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             ],
         };
 
-    private bool IsPutOff(BulkLineView line) => GetValue("newDate", line) is not null || GetValue("reason", line) is not null;
+    private bool IsPutOff(BulkLineView line) =>
+        GetValue("newDate", line) is not null || GetValue("reason", line) is not null;
 
     /// <summary>The sheet with what was typed in its fields.</summary>
     public BulkCompletionView Filled()

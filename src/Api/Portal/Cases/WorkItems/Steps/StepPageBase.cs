@@ -87,7 +87,8 @@ public abstract class StepPageBase : PortalPage
     private string Here => $"/work-items/{Key}";
 
     /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
-    private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Find(sheet) is not null;
+    private protected bool HasRoll =>
+        View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Find(sheet) is not null;
 
     /// <summary>The form is a count, and shows its result. The results of a sitting or a poll are seen only on the check page.</summary>
     private protected bool IsCountInView =>
@@ -451,7 +452,10 @@ public abstract class StepPageBase : PortalPage
     {
         var saving = await Commands.SaveDraftAsync(Viewer, Key, typed.Draft);
         if (saving.Refusal is { } refusal)
-            await RefuseAsync(typed, FormErrors.From(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors));
+            await RefuseAsync(
+                typed,
+                FormErrors.From(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors)
+            );
         else
             Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
     }
