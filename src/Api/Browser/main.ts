@@ -1,4 +1,4 @@
-// The script of every page. See docs/developers/decisions/outbox-on-the-device.md.
+// The script of every page. See docs/developers/decisions/form-posts-are-idempotent.md.
 import './polyfills';
 import '../Host/wwwroot/site.js';
 import '../Host/wwwroot/sheet.js';

@@ -15,7 +15,7 @@ interface BpmnImport {
   readonly now: string;
 }
 
-/** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/administrators/bpmn.md. */
+/** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/reference/bpmn.md. */
 export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): ConversionResult | string {
   // entities of a DTD can unfold to any size, so the parser never sees one
   if (xml.includes('<!DOCTYPE'))

@@ -34,7 +34,7 @@ interface Flow extends LaneFlow {
   readonly content: Element;
 }
 
-/** The procedure as BPMN 2.0, with a lane for each post. See docs/administrators/bpmn.md. */
+/** The procedure as BPMN 2.0, with a lane for each post. See docs/reference/bpmn.md. */
 export function toBpmn(workflow: Workflow, catalogue: Catalogue): string {
   const nodes = nodesOf(workflow, catalogue);
   const flows = flowsOf(workflow, nodes, catalogue.kinds);

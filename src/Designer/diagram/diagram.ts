@@ -15,7 +15,7 @@ import { Channel, Gutter, routesOf } from './routes';
 import { Anchor } from './shapes';
 import { LineHeight, NameFont, widthOf, wrapped } from './text';
 
-/** The picture of a procedure, in pixels. See docs/developers/decisions/one-drawing.md. */
+/** The picture of a procedure, in pixels. See docs/developers/decisions/diagrams-are-laid-out-automatically.md. */
 export interface Diagram {
   readonly width: number;
   readonly height: number;

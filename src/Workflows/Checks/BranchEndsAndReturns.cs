@@ -5,7 +5,7 @@ namespace Procedures.Checks;
 
 /// <summary>
 /// Finds a branch of a fork that can end alone and can also return to a step before the fork.
-/// After the other branches have continued, that return would start a second main path. See docs/developers/decisions/tokens.md.
+/// After the other branches have continued, that return would start a second main path. See docs/reference/engine.md#tokens.
 /// </summary>
 internal sealed class BranchEndsAndReturns() : WarningCheck("branch-ends-and-returns")
 {

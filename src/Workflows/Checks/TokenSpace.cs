@@ -4,7 +4,7 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// The possible positions of a case's tokens. It follows the engine's semantics (docs/developers/decisions/tokens.md) without people, forms
+/// The possible positions of a case's tokens. It follows the engine's semantics (docs/reference/engine.md#tokens) without people, forms
 /// and days. At every choice it tries all options. A state is the situation after a step, when every token waits.
 /// </summary>
 /// <param name="isExcluded">true for a step and outcome that must not be taken, to find where a case can get without them</param>

@@ -7,6 +7,10 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>The typed view of one version of a workflow definition. Immutable; see docs/reference/procedure-format.md.</summary>
+/// <remarks>
+/// Call For(case) before you read a case's form from a definition of the catalogue, because a request adds its own
+/// fields.
+/// </remarks>
 public sealed record Definition
 {
     /// <summary>Stable identity of the procedure, e.g. "admission".</summary>

@@ -7,7 +7,7 @@ namespace Procedures.Definitions;
 /// <summary>
 /// Answers questions about a node that opens a scope (a fork, a switch with several matches, a port with several lines): which join gathers
 /// its branches, which join ends it, and what lies between. The engine and the soundness check both use this class. See
-/// docs/developers/decisions/tokens.md.
+/// docs/reference/engine.md#tokens.
 /// </summary>
 public sealed class Forks
 {

@@ -38,7 +38,7 @@ public sealed record BarFacts(
 
 /// <summary>
 /// Says who may vote, stand, be appointed, sponsor or be rated. A <em>cause</em> may be told to anybody. A <em>bar</em>
-/// is confidential, so all bars get one answer. See docs/officials/eligibility.md.
+/// is confidential, so all bars get one answer. See docs/reference/procedures/members-and-cells.md#who-is-eligible.
 /// </summary>
 public static class Eligibility
 {

@@ -46,7 +46,7 @@ public sealed partial class PackageTests : IAsyncLifetime
         installed.ShouldNotContain(key);
         var version = await Server.RunAsync("dpkg-query --show --showformat '${Version}' procedures");
         (await Server.RunAsync("procedures --version")).ShouldStartWith($"Procedures {version}, ");
-        (await Server.RunAsync("dpkg --listfiles procedures")).ShouldContain("/docs/operators/upgrading.md");
+        (await Server.RunAsync("dpkg --listfiles procedures")).ShouldContain("/docs/operators/guide.md");
         await Server.RunAsync("systemd-analyze verify /etc/systemd/system/procedures*");
         await Server.RunAsync("systemctl.real --root / is-enabled procedures-backup.timer");
         var password = PasswordIn(

@@ -11,7 +11,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Papers;
 
-/// <summary>Proofreads every paper of every scenario. See "The proofreader" in docs/developers/testing.md.</summary>
+/// <summary>Proofreads every paper of every scenario. See "The proofreader" in docs/reference/test-suites.md.</summary>
 public sealed class ShippedTemplateTests
 {
     private static readonly (string Fault, Regex Shows)[] Rules =

@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The block of docs/operators/operation.md in a real nginx, with HTTPS on a port that is not the usual one.</summary>
+/// <summary>The block of docs/reference/server/installation.md in a real nginx, with HTTPS on a port that is not the usual one.</summary>
 [Trait("needs", "chromium")]
 [Trait("group", "server")]
 public sealed class NginxJourney(Browser browser)
@@ -44,7 +44,7 @@ public sealed class NginxJourney(Browser browser)
     private static string DocumentedBlock(string host)
     {
         const string documentedHost = "http://localhost:5080";
-        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "operators", "operation.md"));
+        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "reference", "server", "installation.md"));
         var block = manual.Split("```nginx")[1].Split("```")[0];
         block.ShouldContain(documentedHost);
         return block.Replace(documentedHost, host);

@@ -3,7 +3,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Weight;
 
-/// <summary>Measures the work of a cell secretary at 360 px. See "The weight of the pages" in docs/developers/testing.md.</summary>
+/// <summary>Measures the work of a cell secretary at 360 px. See "The weight of the pages" in docs/reference/test-suites.md.</summary>
 [Trait("needs", "chromium")]
 [Trait("group", "procedures")]
 public sealed class WeightJourney(Browser browser)

@@ -4,7 +4,7 @@ using Procedures.Checks;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>The token semantics of docs/developers/decisions/tokens.md against a plain model, on random well-formed graphs.</summary>
+/// <summary>The token semantics of docs/reference/engine.md#tokens against a plain model, on random well-formed graphs.</summary>
 [Trait("group", "slow")]
 public sealed class TokenTests
 {

@@ -4,7 +4,7 @@ namespace Procedures.Workflows.Tests.Simulation;
 
 /// <summary>
 /// A procedure in blocks, and at the same time its plain model: what is left to do after each act, without any token. Written from the sentences
-/// of docs/developers/decisions/tokens.md alone.
+/// of docs/reference/engine.md#tokens alone.
 /// </summary>
 internal abstract record Block
 {

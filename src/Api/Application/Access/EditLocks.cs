@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>
 /// Lets one form at a time, across all hosts, compare its values with the stored ones and save them.
-/// See docs/developers/decisions/stale-forms.md.
+/// See docs/developers/architecture.md#concurrent-edits.
 /// </summary>
 public sealed class EditLocks(IDatabase database, ReferenceDataCache referenceData)
 {

@@ -77,8 +77,8 @@ internal sealed class AddressCommand(
             settings.Set(SiteCertificate.KeySetting, null);
         }
         return new(
-            "Địa chỉ này do proxy phục vụ; proxy phải gửi X-Forwarded-Proto (docs/operators/operation.md#proxy).",
-            "A proxy serves this address, and must send X-Forwarded-Proto (docs/operators/operation.md#proxy)."
+            "Địa chỉ này do proxy phục vụ; proxy phải gửi X-Forwarded-Proto (docs/reference/server/installation.md#proxy).",
+            "A proxy serves this address, and must send X-Forwarded-Proto (docs/reference/server/installation.md#proxy)."
         );
     }
 

@@ -127,8 +127,8 @@ internal static partial class StartFaults
                 $"Database:Postgres: the server returned {other.SqlState}: {other.MessageText}."
             ),
             NpgsqlException when IsWithoutTls(fault) => Bilingual(
-                "Database:Postgres: máy chủ PostgreSQL không nhận kết nối mã hóa. Đề nghị đặt ssl = on ở đó (docs/operators/operation.md#postgresql).",
-                "Database:Postgres: the PostgreSQL server accepts no encrypted connections. Set ssl = on there (docs/operators/operation.md#postgresql)."
+                "Database:Postgres: máy chủ PostgreSQL không nhận kết nối mã hóa. Đề nghị đặt ssl = on ở đó (docs/reference/server/installation.md#postgresql).",
+                "Database:Postgres: the PostgreSQL server accepts no encrypted connections. Set ssl = on there (docs/reference/server/installation.md#postgresql)."
             ),
             NpgsqlException => Bilingual(
                 $"Database:Postgres: cơ sở dữ liệu không trả lời ({fault.Message}). Đề nghị kiểm tra Host=…;Port=… và máy chủ PostgreSQL.",

@@ -9,6 +9,7 @@ internal readonly record struct PlacedAccent(char Accent, double Right, double U
 /// Places the accents that Unicode cannot join with their letter, such as the breve of ê̆ and ơ̆ in Jrai and Bahnar. PDFsharp does not
 /// read a font's rules for them, and would draw the breve into the circumflex.
 /// </summary>
+/// <remarks>HarfBuzz could place them, but needs a native library for each platform.</remarks>
 internal static class Accents
 {
     private const double Gap = 0.04;

@@ -8,6 +8,10 @@ namespace Procedures.Api.OfficeFiles.Pdf;
 /// <see cref="WordFile"/>, so both look alike. Two files of one paper differ in their ids and times:
 /// whoever needs the same bytes again must keep them.
 /// </summary>
+/// <remarks>
+/// MigraDocCore 1.3.67 is not used, because it printed only 480 of 5,000 words in a table cell. A host writes one
+/// PDF at a time, in memory.
+/// </remarks>
 public static class PdfFile
 {
     public const string ContentType = "application/pdf";

@@ -10,6 +10,11 @@ namespace Procedures.Api.Storage.Database;
 /// Compresses the JSON texts of cases for storage, without loss. The texts are short and alike, so a dictionary of typical entries and
 /// states is used. The first byte names the method. An opening bracket means the plain text of earlier releases.
 /// </summary>
+/// <remarks>
+/// packed-2.zdict was trained on the scenarios and the synthetic province's ratings, with "zstd --train -1
+/// --maxdict=65536". Deflate without a dictionary gives 2.5 kB instead of 1.6 kB for a case, and takes ten times as
+/// long. A JSON column would reorder keys and break the hashes.
+/// </remarks>
 internal static class Packed
 {
     // a higher level saves three per cent more and takes 50 per cent longer

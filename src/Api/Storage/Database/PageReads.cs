@@ -4,7 +4,7 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// The reads of one request for a page. It holds the values of every <see cref="PageCache{TKey,TValue}"/> until the request first writes or
-/// takes a lock. From then on the request reads everything again. See docs/developers/decisions/pages-read-once.md.
+/// takes a lock. From then on the request reads everything again. See docs/developers/architecture.md#caching-reads.
 /// </summary>
 public static class PageReads
 {

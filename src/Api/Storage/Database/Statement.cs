@@ -46,6 +46,11 @@ internal sealed class Statement(string sql, params Column[] columns)
     /// PostgreSQL plans it once for each connection, without looking at its values. Left to itself, the server may plan a prepared statement
     /// again at every call. Set it only where the same indexes serve all values.
     /// </summary>
+    /// <remarks>
+    /// Such a plan may read a whole table, so check it first on a province's data, with plan_cache_mode =
+    /// force_generic_plan. Never set it on a statement that filters "records" by a parameter for the kind, because
+    /// the kinds differ greatly in size.
+    /// </remarks>
     public bool KeepsPlan { get; init; }
 
     /// <summary>

@@ -3,6 +3,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Reports;
 
 /// <summary>What reports know of a case. It holds only what everybody may read who can open the case.</summary>
+/// <remarks>It holds dates and not working days, so a change of the calendar rewrites no row.</remarks>
 public sealed record ReportedCase(CaseId Id, OrganisationId Organisation, string Version, Instant OpenedAt)
 {
     public DateOnly OpenedOn { get; } = OpenedAt.Day;

@@ -23,6 +23,9 @@ public sealed class ProcedureUse(
         && !firstDays.Keys.Any(procedure => definitions.Latest(procedure) is { Start.OpensByItself: true });
 
     /// <summary>Whether the procedure is in use for the cases of this organisation itself.</summary>
+    /// <remarks>
+    /// It stays true for a retired procedure, so a new case also needs a version from DefinitionCatalogue.Latest.
+    /// </remarks>
     public bool IsInUse(string procedure, OrganisationId organisation, DateOnly day)
     {
         if (definitions.IsOff(procedure))

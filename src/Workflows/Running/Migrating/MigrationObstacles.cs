@@ -6,7 +6,7 @@ namespace Procedures.Running;
 
 /// <summary>
 /// Decides whether a case may move to another version: only if a case that began on that version, and got the same answers, would be
-/// where this one is. See docs/developers/decisions/versions-and-migration.md.
+/// where this one is. See docs/reference/engine.md#migrating-cases.
 /// </summary>
 /// <param name="run">the case under the new version, before the migration</param>
 internal sealed class MigrationObstacles(Run run, MigrateCase migrate)

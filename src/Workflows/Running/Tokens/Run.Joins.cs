@@ -4,7 +4,7 @@ namespace Procedures.Running;
 
 /// <summary>
 /// Joins the branches of a fork, and handles returns out of them. A scope holds the tokens of one fork; scope 0 is the whole case. The
-/// tokens of an overdue side path (<see cref="Token.Host"/>) join only each other. See docs/developers/decisions/tokens.md.
+/// tokens of an overdue side path (<see cref="Token.Host"/>) join only each other. See docs/reference/engine.md#tokens.
 /// </summary>
 internal sealed partial class Run
 {

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Moves tokens. The rules are described in docs/developers/decisions/tokens.md.</summary>
+/// <summary>Moves tokens. The rules are described in docs/reference/engine.md#tokens.</summary>
 internal sealed partial class Run
 {
     /// <summary>More moves than this in one step is a loop without a human step.</summary>

@@ -6,7 +6,7 @@ namespace Procedures.Simulation;
 
 /// <summary>
 /// Runs a workflow in one place through every outcome that it can reach, filling in only the required fields. The workflow must have
-/// passed the checks. See docs/developers/decisions/rehearsal.md.
+/// passed the checks. See docs/reference/engine.md#the-rehearsal.
 /// </summary>
 public sealed class Rehearsal
 {

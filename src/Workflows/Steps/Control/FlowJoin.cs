@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>Gathers the tokens of a scope. See docs/developers/decisions/tokens.md.</summary>
+/// <summary>Gathers the tokens of a scope. See docs/reference/engine.md#tokens.</summary>
 public sealed record FlowJoin(string Id, Text Label, JoinMode Mode) : Node(Id, Label)
 {
     public override string Kind => "join";

@@ -32,7 +32,7 @@ internal sealed partial class Recipe(Network network, string folder)
         get
         {
             Page.ShouldContain($"`proxy_pass http://{BalancerAddress};`");
-            var lines = Blocks(ReadPage("operation.md"), "nginx").Single();
+            var lines = Blocks(ReadPage("installation.md"), "nginx").Single();
             return OnMachine(3, lines.Replace("localhost:5080", BalancerAddress, StringComparison.Ordinal));
         }
     }
@@ -99,7 +99,7 @@ internal sealed partial class Recipe(Network network, string folder)
         text.Replace("127.0.0.1:", $"{network.AddressOf(machine)}:", StringComparison.Ordinal);
 
     private static string ReadPage(string name) =>
-        File.ReadAllText(Path.Combine(Repository.Root, "docs", "operators", name));
+        File.ReadAllText(Path.Combine(Repository.Root, "docs", "reference", "server", name));
 
     private static string Block(string language) => Blocks(Page, language).Single();
 

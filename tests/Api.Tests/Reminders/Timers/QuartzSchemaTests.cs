@@ -26,7 +26,7 @@ public sealed class QuartzSchemaTests
         statements.ShouldContain("triggers", Case.Insensitive);
         hash.ShouldBe(
             ReleasedStatements,
-            "Quartz's tables have changed. See docs/developers/decisions/tables-hold-the-clock.md before you change this hash."
+            "Quartz's tables have changed. See docs/developers/decisions/timers-are-database-rows.md before you change this hash."
         );
     }
 }

@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
-/// <summary>Counts what three tasks cost in the real office. See "The weight of the pages" in docs/developers/testing.md.</summary>
+/// <summary>Counts what three tasks cost in the real office. See "The weight of the pages" in docs/reference/test-suites.md.</summary>
 [Trait("group", "procedures")]
 public sealed class EffortTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {

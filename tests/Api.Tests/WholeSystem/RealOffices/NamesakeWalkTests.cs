@@ -2,7 +2,7 @@ using Procedures.Api.Tests.WholeSystem.Walkers;
 
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
-/// <summary>Walks in a cell with namesakes, under two oracles. See "The walk with namesakes" in docs/developers/testing.md.</summary>
+/// <summary>Walks in a cell with namesakes, under two oracles. See "The walk with namesakes" in docs/reference/test-suites.md.</summary>
 [Trait("group", "slow")]
 public sealed class NamesakeWalkTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {

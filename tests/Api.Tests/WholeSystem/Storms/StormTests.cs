@@ -4,7 +4,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.WholeSystem.Storms;
 
-/// <summary>docs/developers/storm.md says how to run more seeds, and what to do with a failure.</summary>
+/// <summary>docs/developers/testing.md#the-storm says how to run more seeds, and what to do with a failure.</summary>
 [StartsFirst]
 [Trait("group", "slow")]
 public sealed class StormTests(PostgresServer postgres)

@@ -4,7 +4,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.WholeSystem.Walkers;
 
-/// <summary>A record says only what somebody entered. See "The awkward walker" in docs/developers/testing.md.</summary>
+/// <summary>A record says only what somebody entered. See "The awkward walker" in docs/reference/test-suites.md.</summary>
 [Trait("group", "slow")]
 public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {

@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// Carries out a launch. It stores the scope once, then opens the cases in blocks and commits each block with its rows. It may be stopped,
 /// crash halfway, or run on several hosts at once: each row that is still planned gets exactly one case.
 /// </summary>
+/// <remarks>It lets other writers go first, but only those on the same host.</remarks>
 public sealed class CampaignLauncher(
     IDatabase database,
     CampaignStore campaigns,

@@ -19,8 +19,8 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// <param name="Assumed">values that have no known legal text</param>
 public sealed record PaperContent(
     string Html,
-    ImmutableArray<PaperSetting> Grounds,
-    ImmutableArray<PaperSetting> Assumed
+    ImmutableArray<PaperLegalBasis> Grounds,
+    ImmutableArray<PaperLegalBasis> Assumed
 )
 {
     /// <summary>Null if the paper was stored without a signature.</summary>
@@ -74,7 +74,7 @@ public sealed record AddresseeNames(string? Grassroots, string Between, string? 
 public sealed record PaperSignature(string Post, string? Name);
 
 /// <param name="Cited">false: no text is known for it, so the paper cannot cite it</param>
-public sealed record PaperSetting(Text Words, string? Rule, bool Cited);
+public sealed record PaperLegalBasis(Text Words, string? Rule, bool Cited);
 
 /// <summary>
 /// Prints a paper from what a reader may see of its case. It uses the templates, names and rule values that were known when the paper was
@@ -124,10 +124,10 @@ public sealed class PaperPrinter(
         var filled = new FilledPaper(builder.PrintMarked(templates, mergeFields), paper, typedTexts);
         var grounds = builder
             .Grounds()
-            .Select(setting => new PaperSetting(setting.Words, setting.Rule, setting.Cited is not null));
+            .Select(basis => new PaperLegalBasis(basis.Words, basis.Rule, basis.Cited is not null));
         var assumed = builder
             .Assumed(templates.TextOf(paper.Definition.Template))
-            .Select(value => new PaperSetting(value.Words, value.Rule, Cited: false));
+            .Select(value => new PaperLegalBasis(value.Words, value.Rule, Cited: false));
         return new(filled.Html, [.. grounds], [.. assumed])
         {
             Signature = builder.Signature,

@@ -2,7 +2,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
 /// Answers a form that a device's outbox has posted. A script cannot read a redirect, so it gets the address with status 200, and a header
-/// that says what the server has kept. See docs/developers/decisions/outbox-on-the-device.md.
+/// that says what the server has kept. See docs/developers/decisions/form-posts-are-idempotent.md.
 /// </summary>
 internal static class OutboxPosts
 {

@@ -11,7 +11,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
 /// Makes every form of a page act once. A form is a repeat if the same account has sent the same values to the same address since its page
-/// was opened. A repeat gets the same redirect as the original. See docs/developers/decisions/forms-act-once.md.
+/// was opened. A repeat gets the same redirect as the original. See docs/developers/decisions/form-posts-are-idempotent.md.
 /// </summary>
 internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 {

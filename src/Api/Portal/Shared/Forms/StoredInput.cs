@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
 /// An input that shows a stored value. Its form carries the value on which it was opened, so that it cannot undo a change made in between.
-/// See docs/developers/decisions/stale-forms.md.
+/// See docs/developers/architecture.md#concurrent-edits.
 /// </summary>
 /// <param name="Value">what is stored now, written as the input holds it</param>
 public sealed record StoredInput(string Name, string Label, string? Value)

@@ -10,6 +10,10 @@ namespace Procedures.Api.Storage.Cases.History;
 /// entries on demand. Its row keeps the digest of the state's text for the replay. A case that was only opened has no stored state either,
 /// because its first entry holds everything. Most cases of a campaign wait like that for weeks.
 /// </summary>
+/// <remarks>
+/// A separate table for states, or states that refer to their entries, would add work to every step. WITHOUT ROWID
+/// is not used, because EF Core loses it when it rebuilds a table.
+/// </remarks>
 internal static class StoredCases
 {
     /// <summary>The number of histories that are held in memory at a time.</summary>

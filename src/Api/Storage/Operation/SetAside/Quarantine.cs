@@ -18,6 +18,7 @@ public sealed record Batches<T>(WorkKind Kind, Func<T, string> KeyOf, Func<T[], 
 /// so the next start knows what a crash has interrupted. An item with <see cref="Setbacks"/> runs by itself, or waits.
 /// An outage of the database counts against no item: its exception ends the round.
 /// </summary>
+/// <remarks>Do not run items within an item, because a crash would count against both.</remarks>
 public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvider time, ILogger<Quarantine> log)
     : IDisposable
 {

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 
-/// <summary>The picture of a procedure, in pixels. See docs/developers/decisions/one-drawing.md.</summary>
+/// <summary>The picture of a procedure, in pixels. See docs/developers/decisions/diagrams-are-laid-out-automatically.md.</summary>
 public sealed record Diagram(
     int Width,
     int Height,

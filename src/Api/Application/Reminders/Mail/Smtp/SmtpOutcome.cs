@@ -6,6 +6,10 @@ using MailKit.Security;
 namespace Procedures.Api.Application.Reminders.Mail.Smtp;
 
 /// <summary>The outcome of an SMTP exchange, with its original message. It is usually a fault.</summary>
+/// <remarks>
+/// A failure to connect or sign in is never caused by the email, so the outbox keeps the email even if the reply
+/// code means a permanent error.
+/// </remarks>
 /// <param name="Code">the server's reply code; 0 when no reply was read</param>
 internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {
