@@ -7,6 +7,10 @@ namespace Procedures.Api.Application.Access;
 /// Lets one form at a time, across all hosts, compare its values with the stored ones and save them.
 /// See docs/developers/architecture.md#concurrent-edits.
 /// </summary>
+/// <remarks>
+/// Pages in one folder share a lock, and each case has its own. One lock serves every form, whereas a check in the
+/// transaction would have to be written into each command.
+/// </remarks>
 public sealed class EditLocks(IDatabase database, ReferenceDataCache referenceData)
 {
     // an instance of its own, because a form's command may take one of the shared locks

@@ -50,6 +50,7 @@ internal sealed class PostgresStore : IStore
         this.watch = watch;
         this.connectionString = connectionString;
         var builder = new NpgsqlDataSourceBuilder(PostgresSettings.ForStore(connectionString));
+        // run ListedRowsTests after an update of Npgsql
 #pragma warning disable NPG9001 // plug-ins are experimental in Npgsql, and the only way to send a list as it is
         builder.AddTypeInfoResolverFactory(new PostgresLists());
 #pragma warning restore NPG9001

@@ -22,6 +22,11 @@ namespace Procedures.Api.Application.Papers.Books;
 /// Runs commands on registers of papers, one at a time across all hosts. If a case takes the same number at the same moment, one of the two
 /// gets it and the other tries again. A line and its audit log entry are written in one commit.
 /// </summary>
+/// <remarks>
+/// A paper cannot be cancelled once it has changed the register, or somebody has been notified of it or has acted
+/// on it. A step can replace a reserved number only if the user has typed that number. Verify compares only the
+/// columns that come from entries; the audit log covers the others.
+/// </remarks>
 public sealed partial class PaperCommands(
     IDatabase database,
     ReferenceDataCache referenceData,

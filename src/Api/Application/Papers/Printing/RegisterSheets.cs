@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// Gives an unnumbered paper a correction sheet for each correction in the register that changes what it says of a
 /// person. The sheets follow from the register's history, so the case gets no entry. They are frozen like any paper.
 /// </summary>
+/// <remarks>Only a correction gives a sheet. A later change of name gives none.</remarks>
 public sealed class RegisterSheets(CorrectedPeople people, FrozenPapers frozen)
 {
     /// <summary>

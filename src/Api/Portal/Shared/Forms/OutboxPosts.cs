@@ -4,6 +4,10 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// Answers a form that a device's outbox has posted. A script cannot read a redirect, so it gets the address with status 200, and a header
 /// that says what the server has kept. See docs/developers/decisions/form-posts-are-idempotent.md.
 /// </summary>
+/// <remarks>
+/// The server remembers an Outbox-Key for a week. A later repeat is refused, because it carries an outdated version
+/// of the task.
+/// </remarks>
 internal static class OutboxPosts
 {
     /// <summary>A form with this field lacks its private fields, which keep the values of the draft.</summary>
