@@ -13,11 +13,6 @@ public sealed record DeadlineExplanation(
     bool Provisional
 )
 {
-    private const string ProvisionalNote = " (lịch tạm tính)";
-
-    internal static bool MentionsProvisional(Text explanation) =>
-        explanation.Vi.Contains(ProvisionalNote, StringComparison.Ordinal);
-
     internal static DeadlineExplanation Describe(DateOnly start, Duration duration, WorkingCalendar calendar)
     {
         var due = DeadlineArithmetic.Due(start, duration, calendar);
@@ -70,7 +65,7 @@ public sealed record DeadlineExplanation(
         }
         if (provisional)
         {
-            vi += ProvisionalNote;
+            vi += " (lịch tạm tính)";
             en += " (provisional calendar)";
         }
         return new(due, vi, en, off, makeUp, provisional);

@@ -11,6 +11,9 @@ public sealed record PaperField(string Path, Text Label, Text Group)
     /// <summary>True for a flag. A template uses it in conditions and never prints it.</summary>
     public bool IsAsked { get; init; }
 
+    /// <summary>For a flag, what is true when it is set: "the chair was elected". Null if the label only names a value.</summary>
+    public Text? Condition { get; init; }
+
     /// <summary>The columns, if the field is a list of rows. A row without named columns is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
@@ -22,6 +25,10 @@ public sealed record PaperField(string Path, Text Label, Text Group)
 
     /// <summary>The Handlebars markup that is inserted when the field is chosen.</summary>
     public string Mark => Table ?? Inline;
+
+    /// <summary>Creates a flag whose label states its condition.</summary>
+    internal static PaperField CreateFlag(string path, Text condition, Text group) =>
+        new(path, new($"Khi {condition.Vi}", $"If {condition.En}"), group) { IsAsked = true, Condition = condition };
 
     private string Inline =>
         IsAsked ? $"{{{{#if {Path}}}}}…{{{{/if}}}}"
@@ -61,10 +68,7 @@ internal static class CommonFields
         new("paper.bodyName", new("Tập thể ban hành (Ban thường vụ …)", "Issuing body"), Paper),
         new("paper.body", new("Ký thay mặt (T/M …)", "Signed on behalf of"), Paper),
         new("paper.post", new("Chức danh người ký", "Signatory’s post"), Paper),
-        new("paper.automatic", new("Khi hệ thống tự lập văn bản", "If generated automatically"), Paper)
-        {
-            IsAsked = true,
-        },
+        PaperField.CreateFlag("paper.automatic", new("hệ thống tự lập văn bản", "generated automatically"), Paper),
         new("paper.listed", new("Danh sách gồm ai (đảng viên, tổ chức đảng)", "Whom the list is about"), Paper),
         new("paper.listsLeadership", new("Danh sách có tập thể lãnh đạo", "The list grades a leadership team"), Paper),
         new("paper.signer", new("Họ và tên người ký", "Signatory"), Paper),
@@ -77,10 +81,7 @@ internal static class CommonFields
         new("case.between", new("Các cấp ủy giữa tổ chức này và nơi ban hành", "Intermediate committees"), Case),
         new("case.decider", new("Cấp có thẩm quyền quyết định", "Deciding body"), Case),
         new("case.aboveDecider", new("Cấp ủy cấp trên của cấp quyết định", "Committee above the deciding body"), Case),
-        new("case.hasCommittee", new("Khi tổ chức của hồ sơ có cấp ủy", "If the organisation has a committee"), Case)
-        {
-            IsAsked = true,
-        },
+        PaperField.CreateFlag("case.hasCommittee", new("tổ chức của hồ sơ có cấp ủy", "the organisation has a committee"), Case),
         new("case.period", new("Kỳ của hồ sơ (năm, quý, tháng)", "Case period"), Case),
         new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
         new("case.lastDecision", new("Số, ngày của quyết định gần nhất", "Number and date of the last decision"), Case),

@@ -82,14 +82,9 @@ public sealed class PaperFields
                 .SelectMany(interrupt =>
                     ListForForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))
                 ),
-            .. steps.Select(step => new PaperField(
-                $"from.{step.Id}",
-                new($"Khi hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"If the case came from “{step.Label.En}”"),
+            .. steps.Select(step => PaperField.CreateFlag($"from.{step.Id}", new($"hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"the case came from “{step.Label.En}”"),
                 ownStepGroup
-            )
-            {
-                IsAsked = true,
-            }),
+            )),
         ];
     }
 
@@ -244,6 +239,7 @@ public sealed class PaperFields
                     .Select(word => new PaperField(prefix + word.Path, word.Label, group)
                     {
                         IsAsked = word.Type == RecordPath.YesNo,
+                        Condition = word.Type == RecordPath.YesNo ? DayNames.InSentence(word.Label) : null,
                         Columns = [.. word.Columns.Select(column => ListForColumn(column, group))],
                     }),
                 new(prefix + "comment", new("Ý kiến ghi kèm kết quả", "Comment on the outcome"), group),
@@ -269,14 +265,9 @@ public sealed class PaperFields
         new($"{field.Vi}: {MidSentence(part.Vi)}", $"{field.En}: {MidSentence(part.En)}");
 
     private static PaperField FlagField(string path, Text what, Text answer, Text group) =>
-        new(
-            path,
-            new($"Khi {MidSentence(what.Vi)} là “{answer.Vi}”", $"If {MidSentence(what.En)} is “{answer.En}”"),
+        PaperField.CreateFlag(path, new($"{MidSentence(what.Vi)} là “{answer.Vi}”", $"{MidSentence(what.En)} is “{answer.En}”"),
             group
-        )
-        {
-            IsAsked = true,
-        };
+        );
 
     private static string MidSentence(string label) =>
         label.Length > 1 && char.IsUpper(label[0]) && !char.IsUpper(label[1]) ? label.LowerFirst() : label;

@@ -11,6 +11,9 @@ public sealed record ScenarioFailure(int Step, string Sentence)
     /// <summary>What would make the expectation true. Null: the step itself could not be done.</summary>
     internal ExpectationChange? Change { get; init; }
 
+    /// <summary>The sentence compares a refusal with the Vietnamese words that the scenario expects.</summary>
+    public bool QuotesExpectedRefusal { get; init; }
+
     public bool Equals(ScenarioFailure? other) => Step == other?.Step && Sentence == other.Sentence;
 
     public override int GetHashCode() => HashCode.Combine(Step, Sentence);

@@ -67,12 +67,12 @@ public sealed partial class ScenarioRun
                                 .Append(refusal.Sentence)
                                 .Any(sentence => sentence.Vi.Contains(text, StringComparison.OrdinalIgnoreCase))
                         )
-                            Fail(
+                            FailRefusal(
                                 $"the refusal does not say “{text}”: {Describe(refusal)}",
                                 $"Lý do từ chối khác với kịch bản. {Names.Refused(step, refusal)}"
                             );
                 if (expected.ErrorAt is { } path && !refusal.Errors.ContainsKey(path))
-                    Fail(
+                    FailRefusal(
                         $"the refusal has no error at {path}: {Describe(refusal)}",
                         $"Chỗ bị báo lỗi khác với kịch bản. {Names.Refused(step, refusal)}"
                     );

@@ -202,6 +202,9 @@ public sealed partial class ScenarioRun
             new ScenarioFailure(number, sentence) { Explanation = new(vietnamese, sentence), Change = change }
         );
 
+    private void FailRefusal(string sentence, string vietnamese) =>
+        failures.Add(new(number, sentence) { Explanation = new(vietnamese, sentence), QuotesExpectedRefusal = true });
+
     private ScenarioNames Names => new(current);
 
     private string WhyNotDone(ScenarioStep step, string cause)

@@ -14,13 +14,15 @@ namespace Procedures.Api.Application.Designing;
 /// <param name="Mark">what is put into the text</param>
 /// <param name="Example">its value in the trial case; null if it has none, or if the field is only used in conditions</param>
 /// <param name="Columns">for a field with rows: the columns, by their names within a row</param>
+/// <param name="Condition">for a flag, what is true when it is set</param>
 public sealed record TemplateFieldView(
     string Path,
     string Name,
     string Group,
     string Mark,
     string? Example,
-    IReadOnlyDictionary<string, string>? Columns
+    IReadOnlyDictionary<string, string>? Columns,
+    string? Condition
 );
 
 /// <summary>A template as it prints a paper.</summary>
@@ -211,7 +213,8 @@ public sealed class TemplatePreviews(
                 ? null
                 : field
                     .Columns.DistinctBy(column => column.Path)
-                    .ToDictionary(column => column.Path, column => column.Label.In(language))
+                    .ToDictionary(column => column.Path, column => column.Label.In(language)),
+            field.Condition?.In(language)
         );
 
     private static string? Example(PaperField field, object? values)

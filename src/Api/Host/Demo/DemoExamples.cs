@@ -7,8 +7,6 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>Makes "Fill in an example" type the same kind of names and texts as the demo's history has.</summary>
 internal sealed class DemoExamples : IExampleWords
 {
-    private const string NameLabel = "Họ và tên";
-
     /// <summary>The ids of the fields for a paper's number end with this.</summary>
     private const string PaperNumberSuffix = "No";
 
@@ -56,7 +54,7 @@ internal sealed class DemoExamples : IExampleWords
     /// <summary>Returns null if the field does not ask for a person's name. Each row gets another name.</summary>
     private static string? NameFor(Field? field, JsonObject row, CaseState @case, int rowIndex)
     {
-        if (field?.Label.Vi != NameLabel)
+        if (field is not { Id: "fullName", Type: FieldType.Text })
             return null;
         var relation = $"{row["relation"]}";
         if (relation is "father" or "mother")

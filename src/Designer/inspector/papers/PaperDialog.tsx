@@ -9,7 +9,7 @@ import type { JsonObject } from '../../model/json';
 import { textOf } from '../../model/text';
 import { t, localise } from '../../words/locale';
 import '../../papers/papers.css';
-import { shownContent, tokenMarks } from './passages';
+import { shownContent, tokenMarks } from './passageText';
 import { PassagesEditor } from './PassagesEditor';
 import { TypingDelay, WordingParts } from './WordingEditor';
 

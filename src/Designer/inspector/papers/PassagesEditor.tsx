@@ -6,16 +6,8 @@ import { FieldPicker, insertField } from '../FieldPicker';
 import type { Edits } from '../context';
 import { useInspector } from '../context';
 import { t } from '../../words/locale';
-import {
-  contentOf,
-  passagesOf,
-  shownContent,
-  storedContent,
-  tokenMarks,
-  withContent,
-  withoutPassage,
-  withPassageAfter,
-} from './passages';
+import { passagesOf, withContent, withoutPassage, withPassageAfter } from './passages';
+import { contentOf, shownContent, storedContent, tokenMarks } from './passageText';
 
 /** Rewords a template passage by passage. The first edit copies the text in force into the workflow. */
 export function PassagesEditor({ edits, preview }: { readonly edits: Edits; readonly preview: PaperPreview }) {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { repositoryFile } from '../../test/shipped';
-import { passagesOf, shownContent, storedContent, tokenMarks, withContent } from './passages';
+import { passagesOf, withContent } from './passages';
+import { shownContent, storedContent, tokenMarks } from './passageText';
 
 const venue = {
   path: 'step.venue',
@@ -9,6 +10,7 @@ const venue = {
   mark: '{{step.venue}}',
   example: null,
   columns: null,
+  condition: null,
 };
 
 it('shows every passage of the shipped templates without markup, and stores it as it was', () => {
@@ -21,6 +23,15 @@ it('shows every passage of the shipped templates without markup, and stores it a
       expect(withContent(html, passage, storedContent(shown, marks)), name).toBe(html);
     }
   }
+});
+
+it('words a condition from the data of its flag, however the flag is named', () => {
+  const flag = { ...venue, path: 'step.held', name: 'Đã họp', condition: 'chi bộ đã họp' };
+  const html = '<p>{{#if step.held}}{{#if step.venue}}</p>';
+
+  const marks = tokenMarks(html, [flag, venue]);
+
+  expect(shownContent(html.slice(3, -4), marks)).toBe('[nếu chi bộ đã họp][nếu có Nơi làm lễ]');
 });
 
 it('keeps whatever is typed as text, but for the names of fields', () => {

@@ -252,12 +252,10 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                     )
                 );
             // the day stays, but its explanation names the length and says whether the calendar is provisional
-            else if (length != deadline.Length || IsProvisional(counted) != IsProvisional(deadline))
+            else if (length != deadline.Length || counted.Explanation.Vi != deadline.Explanation.Vi)
                 Emit(new DeadlineChanged(counted, "kept", null));
         }
         Run.ComputedDates.FollowCalendar(reason);
-
-        static bool IsProvisional(Deadline deadline) => DeadlineExplanation.MentionsProvisional(deadline.Explanation);
     }
 
     /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new date.</summary>

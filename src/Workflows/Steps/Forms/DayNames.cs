@@ -6,37 +6,45 @@ namespace Procedures.Steps;
 internal static class DayNames
 {
     public static readonly Text SomeDay = new("ngày", "the date");
-    private static readonly Text Calculated = new("mốc tính từ", "the date calculated from");
 
     /// <param name="beside">the sibling fields of the field that is checked</param>
-    public static Text Describe(Term term, IValues values, ImmutableArray<Field> beside) =>
-        term switch
+    public static Text Describe(Term term, IValues values, ImmutableArray<Field> beside)
+    {
+        // a day that is calculated in several steps is named after the day from which the first step starts
+        var isCalculated = false;
+        Term? origin = term;
+        while (origin is not (null or PathTerm))
         {
-            PathTerm { Path: "today" } => new("hôm nay", "today"),
-            PathTerm { Path: var path } => beside.FirstOrDefault(field => field.Id == path) is { } own
-                ? InSentence(own.Label)
-                : values.NameOf(path) ?? SomeDay,
-            LatestTerm { Paths: var paths } => paths
-                .Select(path => new PathTerm(path))
-                .FirstOrDefault(path => path.Evaluate(values).Day == term.Evaluate(values).Day)
-                is { } found
-                ? Describe(found, values, beside)
-                : SomeDay,
-            Least or Greatest => ((ComputedTerm)term).Parts.FirstOrDefault(part =>
-                part.Evaluate(values).Day == term.Evaluate(values).Day
-            )
-                is { } part
-                ? Describe(part, values, beside)
-                : SomeDay,
-            ComputedTerm { Parts: [var from, ..] } => CalculatedFrom(Describe(from, values, beside)),
-            _ => SomeDay,
+            isCalculated |= origin is ComputedTerm and not (Least or Greatest);
+            origin = FindSource(origin, values);
+        }
+
+        if (origin is not PathTerm { Path: var path } || FindName(path, values, beside) is not { } name)
+            return SomeDay;
+        return isCalculated ? new($"mốc tính từ {name.Vi}", $"the date calculated from {name.En}") : name;
+    }
+
+    /// <summary>Returns the part of a term that gives its day, or from which that day is calculated.</summary>
+    private static Term? FindSource(Term term, IValues values)
+    {
+        return term switch
+        {
+            LatestTerm latest => latest.Paths.Select(path => new PathTerm(path)).FirstOrDefault(HasSameDay),
+            Least or Greatest => ((ComputedTerm)term).Parts.FirstOrDefault(HasSameDay),
+            ComputedTerm { Parts: [var first, ..] } => first,
+            _ => null,
         };
 
-    /// <summary>A day that is calculated in several steps is named once after the day from which the first step starts.</summary>
-    private static Text CalculatedFrom(Text name) =>
-        name == SomeDay || name.Vi.StartsWith(Calculated.Vi, StringComparison.Ordinal)
-            ? name
-            : new($"{Calculated.Vi} {name.Vi}", $"{Calculated.En} {name.En}");
+        bool HasSameDay(Term part) => part.Evaluate(values).Day == term.Evaluate(values).Day;
+    }
+
+    private static Text? FindName(string path, IValues values, ImmutableArray<Field> beside)
+    {
+        if (path == "today")
+            return new("hôm nay", "today");
+        var sibling = beside.FirstOrDefault(field => field.Id == path);
+        return sibling is null ? values.NameOf(path) : InSentence(sibling.Label);
+    }
 
     /// <summary>A label inside a sentence.</summary>
     public static Text InSentence(Text label) => new(label.Vi.LowerFirst(), label.En.LowerFirst());

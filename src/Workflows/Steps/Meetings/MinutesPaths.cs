@@ -44,7 +44,7 @@ internal static class MinutesPaths
     public static readonly RecordPath Removal = new(
         "minutes.removal",
         RecordPath.YesNo,
-        new("Khi hình thức đạt phiếu là cách chức", "If the result is removal from office")
+        new("Hình thức đạt phiếu là cách chức", "The result is removal from office")
     );
 
     /// <summary>Only minutes that list many cases fill them.</summary>
@@ -76,8 +76,8 @@ internal static class MinutesPaths
     [
         new("minutes.chair", RecordPath.Text, new("Người chủ trì buổi bầu cử", "Election chair")),
         new("minutes.boardHead", RecordPath.Text, new("Trưởng ban kiểm phiếu", "Head of the counting board")),
-        new("minutes.chairElected", RecordPath.YesNo, new("Khi người chủ trì trúng cử", "If the chair was elected")),
-        new("minutes.byCommittee", RecordPath.YesNo, new("Khi cấp ủy bầu", "If elected by a committee")),
+        new("minutes.chairElected", RecordPath.YesNo, new("Người chủ trì trúng cử", "The chair was elected")),
+        new("minutes.byCommittee", RecordPath.YesNo, new("Cấp ủy bầu", "Elected by a committee")),
     ];
 
     private static readonly ImmutableArray<RecordPath> MotionColumns =
@@ -87,7 +87,7 @@ internal static class MinutesPaths
         new("against", RecordPath.Number, new("Không tán thành", "Against")),
         new("noOpinion", RecordPath.Number, new("Không có ý kiến", "Abstentions")),
         new("adopted", RecordPath.YesNo, new("Được thông qua", "Adopted")),
-        new("entered", RecordPath.YesNo, new("Khi có người ghi số phiếu", "If votes were entered")),
+        new("entered", RecordPath.YesNo, new("Số phiếu đã ghi", "An entered count")),
     ];
 
     public static readonly ImmutableArray<RecordPath> OfMeeting =
@@ -130,7 +130,7 @@ internal static class MinutesPaths
         new("vote.forShare", RecordPath.Text, new("Tỷ lệ tán thành", "Percentage in favour")),
         new("vote.againstShare", RecordPath.Text, new("Tỷ lệ không tán thành", "Percentage against")),
         new("vote.noOpinionShare", RecordPath.Text, new("Tỷ lệ không có ý kiến", "Percentage abstaining")),
-        new("vote.written", RecordPath.YesNo, new("Khi biểu quyết bằng văn bản", "If it was a written vote")),
+        new("vote.written", RecordPath.YesNo, new("Biểu quyết bằng văn bản", "It was a written vote")),
         new("vote.sentOn", RecordPath.Date, new("Ngày gửi phiếu xin ý kiến", "Date ballots were sent")),
         new("vote.sent", RecordPath.Number, new("Số phiếu xin ý kiến đã gửi", "Ballots sent")),
         new("vote.details", RecordPath.Rows, new("Các điều khác ghi khi biểu quyết", "Other fields of the vote"))

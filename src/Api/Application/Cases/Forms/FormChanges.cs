@@ -7,7 +7,11 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.Forms;
 
 /// <summary>One thing that a correction changes, in words.</summary>
-public sealed record FormChange(string Label, string Was, string Now);
+public sealed record FormChange(string Label, string Was, string Now)
+{
+    /// <summary>The id of the form's field. Null if the change is not in the form.</summary>
+    internal string? FieldId { get; init; }
+}
 
 /// <summary>
 /// Describes a correction as old → new. A table gives only the cells that changed. Rows about members, such as a roll, are compared member by
@@ -24,7 +28,10 @@ internal static class FormChanges
     ) =>
         [
             .. ChangedFields(correction, definition, seesPrivate)
-                .SelectMany(field => ByCell(field, correction.Before, correction.Data, context))
+                .SelectMany(
+                    field => ByCell(field, correction.Before, correction.Data, context),
+                    (field, change) => change with { FieldId = field.Id }
+                )
                 .Where(change => change.Was != change.Now),
             .. CompareItems(correction, context),
         ];

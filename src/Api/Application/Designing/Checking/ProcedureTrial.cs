@@ -46,7 +46,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             .SampleSubjects(definition, Simulations.TablesOf(data), office.Today)
             .Select(subject => new ScenarioGiven(office.Today, Subject: subject))
             .Select(given =>
-                Rehearsal.Run(definition, given, GroundOf(given), data.Definitions.PublishedOrSwitchedOff, default)
+                Rehearsal.Run(definition, given, CreateSetting(given), data.Definitions.PublishedOrSwitchedOff, default)
             )
             .FirstOrDefault(opened => opened is not null);
         if (rehearsal is null)
@@ -102,7 +102,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         ScenariosRun++;
         try
         {
-            var setting = GroundOf(variant.Given);
+            var setting = CreateSetting(variant.Given);
             var run = ScenarioRun.Run(
                 file.Scenario!,
                 variant,
@@ -129,7 +129,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     /// <summary>A failure quotes the refusal that stopped the run in Vietnamese, as scenarios expect it.</summary>
     private static string InEnglish(ScenarioFailure failure, ScenarioRun run)
     {
-        if (run.Refusal is not { } refusal || failure.Sentence.StartsWith("the refusal", StringComparison.Ordinal))
+        if (run.Refusal is not { } refusal || failure.QuotesExpectedRefusal)
             return failure.Sentence;
         var sentence = failure.Sentence;
         var quoted = refusal.Errors.Values.SelectMany(errors => errors).Append(refusal.Sentence);
@@ -138,6 +138,6 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         return sentence.TrimEnd();
     }
 
-    private ScenarioSetting GroundOf(ScenarioGiven given) =>
+    private ScenarioSetting CreateSetting(ScenarioGiven given) =>
         ScenarioSetting.Create(given.Scene ?? new(), given.Subject ?? new(), Simulations.TablesOf(data));
 }

@@ -102,17 +102,16 @@ public sealed class CampaignQueries(
     private Text NameOf(StoredCampaign stored)
     {
         var workflow = referenceData.Current.Definitions.Find(stored.Version)!;
-        if (HasOwnName(stored, workflow))
+        if (FindCaseNumber(stored, workflow) is not { } number)
             return new(stored.Name);
         var step = workflow[stored.Step].Label;
-        var number = stored.Name[step.Vi.Length..];
-        return new($"{workflow.Name.Vi}: {stored.Name}", $"{workflow.Name.En}: {step.En}{number}");
+        return new($"{workflow.Name.Vi}: {stored.Name}", $"{workflow.Name.En}: {step.En} {number}");
     }
 
     private Text ShortNameOf(StoredCampaign stored)
     {
         var workflow = referenceData.Current.Definitions.Find(stored.Version)!;
-        return HasOwnName(stored, workflow) ? new(stored.Name) : workflow.Name;
+        return FindCaseNumber(stored, workflow) is null ? new(stored.Name) : workflow.Name;
     }
 
     private Text? PublicNameOf(StoredCampaign stored)
@@ -122,8 +121,13 @@ public sealed class CampaignQueries(
         return isRestricted ? null : workflow.Name;
     }
 
-    private static bool HasOwnName(StoredCampaign stored, Definition workflow) =>
-        !stored.Name.StartsWith($"{workflow[stored.Step].Label.Vi} {workflow.Prefix} ", StringComparison.Ordinal);
+    /// <summary>Returns the number of the launching case, with which the stored name of an unnamed campaign ends.</summary>
+    private static string? FindCaseNumber(StoredCampaign stored, Definition workflow) =>
+        stored.Name.Split(' ') is [_, .., var prefix, var serial]
+        && prefix == workflow.Prefix
+        && serial.Split('/') is [{ Length: 4 }, _]
+            ? $"{prefix} {serial}"
+            : null;
 
     private bool IsRoutineQuestion(CampaignHead head) =>
         referenceData.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } workflow

@@ -48,7 +48,7 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
     private async Task<List<MinutesChange>> ListForRowAsync(ListedCase row, FoundCase found, ViewContext context)
     {
         var step = row.Definition.Step(row.Step);
-        var header = step.Fields.Where(field => step.Together?.CommonFields.Contains(field.Id) == true).ToArray();
+        var commonFields = step.Together?.CommonFields ?? [];
         var subject = context.Names().OfSubject(row.State.Subject);
         var changes = new List<MinutesChange>();
         foreach (var (day, correction) in ListOfStep(found, row.Step, row.State.Written[row.Step].Number))
@@ -57,9 +57,7 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
             var withNames = context with { Members = names };
             foreach (var change in FormChanges.Describe(correction, row.Definition, seesPrivate: false, withNames))
             {
-                var isOfMeeting = header.Any(field =>
-                    change.Label.StartsWith(field.Label.Vi, StringComparison.Ordinal)
-                );
+                var isOfMeeting = change.FieldId is { } field && commonFields.Contains(field);
                 changes.Add(new(day, isOfMeeting ? null : subject, change));
             }
         }
