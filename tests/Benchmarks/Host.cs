@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Application;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Registration;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Timers;
@@ -56,18 +56,8 @@ internal sealed class Host : IAsyncDisposable
             .AddLogging()
             .AddSingleton(TimeProvider.System)
             .AddStorage(configuration)
-            .AddTwoPeople()
-            .AddTimers(configuration)
-            .AddJobs(configuration)
-            .AddCases()
-            .AddWorkItems()
-            .AddPapers()
-            .AddSigning()
-            .AddCampaigns()
-            .AddLeading()
-            .AddOrganisations()
-            .AddImports(configuration)
-            .AddLists();
+            .AddApplicationServices(configuration)
+            .AddJobs(configuration);
         if (wrapStore is not null)
         {
             var real = collection.Last(service => service.ServiceType == typeof(IStore));

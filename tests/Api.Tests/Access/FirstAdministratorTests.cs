@@ -1,5 +1,5 @@
+using Procedures.Api.Application;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Registration;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
@@ -109,9 +109,7 @@ public abstract class FirstAdministratorTests
             .AddLogging()
             .AddSingleton<IConfiguration>(configuration)
             .AddStorage(configuration)
-            .AddTwoPeople()
-            .AddTimers(configuration)
-            .AddUsers(configuration);
+            .AddApplicationServices(configuration);
         var provider = services.BuildServiceProvider();
         await provider.PrepareStorageAsync();
         return provider;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Registration;
+using Procedures.Api.Application;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access.Secrecy;
@@ -65,9 +65,8 @@ public abstract class StoreUnderTest : IAsyncLifetime
     {
         settings["Clock:Start"] = "2026-01-05T08:00";
         settings["Workflows"] = Repository.Workflows;
-        return new ServiceCollection()
-            .AddStorage(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
-            .AddTwoPeople()
+        var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();
+        return new ServiceCollection().AddStorage(configuration).AddApplicationServices(configuration)
             .AddTestServices(settings)
             .BuildServiceProvider();
     }

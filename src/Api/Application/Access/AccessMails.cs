@@ -5,6 +5,7 @@ using Procedures.Api.Application.Reminders.Mail.Smtp;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Sends the emails that do not wait in the outbox: the test email, and codes, which must not be stored.</summary>
+[Singleton]
 public sealed class AccessMails(
     IMailTransport transport,
     MailLinks addresses,

@@ -31,6 +31,7 @@ public sealed record UnconfirmedView(
 /// Unlocks restricted content for an unconfirmed account. The owner reads a code from their screen to another person, who types it in.
 /// Nothing here reads a case, so it looks the same whether or not the owner has access to a restricted case.
 /// </summary>
+[Singleton]
 public sealed class AccountConfirmations(
     AccountStore accounts,
     ContactStore people,

@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Exports the accounts and their posts as a workbook, for administrators.</summary>
+[Singleton]
 internal sealed class AccountExport(UserQueries users) : IListExport
 {
     public string Id => "users";

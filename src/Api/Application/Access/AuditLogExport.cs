@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Access;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>The audit log as a workbook, for administrators, newest first.</summary>
+[Singleton]
 internal sealed class AuditLogExport(UserQueries users) : IListExport
 {
     public string Id => "protocol";

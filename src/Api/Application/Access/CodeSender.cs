@@ -17,6 +17,7 @@ public sealed record CodeMessage(string To, string Name, string Code, bool IsFor
 /// Sends codes after the request has been answered, so that the time of an answer reveals no account. A code is never stored. If a restart
 /// loses one, its owner asks again.
 /// </summary>
+[Singleton]
 public sealed class CodeSender(
     AccessMails mails,
     IMailTransport transport,

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Access;
 /// Changes where emails and text messages go. No code for signing in goes there. But a one-time password may, and so does
 /// the warning that somebody has asked for one. So another person's address needs a second person.
 /// </summary>
+[Singleton]
 public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
 {
     private const int MaxRows = 20_000;

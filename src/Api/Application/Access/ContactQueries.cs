@@ -18,6 +18,7 @@ public sealed record ContactView(
 );
 
 /// <summary>Shows email addresses and phone numbers to those who may change them.</summary>
+[Singleton]
 public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, MemberReads reads, ViewContexts views)
 {
     public const string Missing = "missing";

@@ -16,6 +16,7 @@ public sealed record DemoChoice(DemoAccountView Account, Text Description, int O
 /// Picks one person for each kind of post on the demo's sign-in page, from the holders in the main scene. Prefers people with open tasks,
 /// then those with more overdue tasks, then those in the highest organisation.
 /// </summary>
+[Singleton]
 public sealed class DemoChoices(
     AccountStore accounts,
     InboxStore inbox,

@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Access;
 /// Pages in one folder share a lock, and each case has its own. One lock serves every form, whereas a check in the
 /// transaction would have to be written into each command.
 /// </remarks>
+[Singleton]
 public sealed class EditLocks(IDatabase database, ReferenceDataCache referenceData)
 {
     // an instance of its own, because a form's command may take one of the shared locks

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Finds the account behind a sign-in, and the viewer behind a session.</summary>
+[Singleton]
 public sealed class Logins(
     AccountStore accounts,
     ReferenceDataCache referenceData,

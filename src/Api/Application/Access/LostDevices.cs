@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Access;
 public sealed record DeviceView(string Id, string Name, bool IsPasskey, DateTimeOffset Since);
 
 /// <summary>Shuts a lost device out. People do this for themselves, and an administrator for anybody.</summary>
+[Singleton]
 public sealed class LostDevices(
     IDatabase database,
     AccountStore accounts,

@@ -23,6 +23,7 @@ public sealed record UsedPasskey(string Id, Account Account);
 /// Adds passkeys and checks their signatures. The device must verify its owner, so a passkey also counts as the second factor.
 /// The <c>site</c> of a method is the public address of the installation.
 /// </summary>
+[Singleton]
 public sealed class Passkeys(
     IDatabase database,
     PasskeyStore store,

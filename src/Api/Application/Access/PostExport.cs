@@ -6,6 +6,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Posts with their holders and accounts as a workbook, for administrators.</summary>
+[Singleton]
 internal sealed class PostExport(PostQueries posts) : IListExport
 {
     public string Id => "posts";

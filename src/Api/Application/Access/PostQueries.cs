@@ -57,6 +57,7 @@ public sealed record PostPageView(
 );
 
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
+[Singleton]
 public sealed class PostQueries(
     AccountStore accounts,
     AccountHandOuts handOuts,

@@ -33,6 +33,7 @@ public sealed record NewAuthenticator(AuthenticatorKey Key, IReadOnlyList<string
 }
 
 /// <summary>Sets up, checks and removes the authenticator app of an account. Before a change, the caller has checked the password.</summary>
+[Singleton]
 public sealed class SecondFactors(
     IDatabase database,
     AccountStore accounts,

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Cases.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Processes only the first of several identical submissions of a form. The others get its result.</summary>
+[Singleton]
 public sealed class SentForms(SentFormStore store, TextDigests digests)
 {
     /// <summary>With <see cref="Pause"/>, a repeat waits for half a minute.</summary>

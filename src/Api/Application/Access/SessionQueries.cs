@@ -26,6 +26,7 @@ public sealed record PastSignInView(DateTimeOffset At, string Origin);
 public sealed record SessionsView(IReadOnlyList<SessionView> Items, PastSignInView? LastSignIn);
 
 /// <summary>Shows people where they are signed in.</summary>
+[Singleton]
 public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, Sessions sessions, CaseClock clock)
 {
     /// <summary>This session comes first and tokens come last, because a program may have hundreds.</summary>

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Begins, prolongs and ends sessions. They follow the real clock, also in a demo.</summary>
+[Singleton]
 public sealed class Sessions(
     IDatabase database,
     SessionStore store,

@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Access;
 /// Writes the entries of the audit log about signing in. Only a few failures are recorded between two successful sign-ins, so a stranger cannot fill the log.
 /// A name that belongs to no account is never recorded: it may be a password in the wrong field.
 /// </summary>
+[Singleton]
 public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox outbox, CaseClock clock)
 {
     /// <summary>The limit for each kind of failure, until the account signs in again.</summary>

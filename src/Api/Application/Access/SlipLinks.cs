@@ -17,6 +17,7 @@ public sealed record ValidSlip(Account Account, bool NeedsPassword);
 /// Writes and reads the link in the QR code of an account slip. It holds the slip's one-time password, so the two are stored, used up and
 /// replaced together.
 /// </summary>
+[Singleton]
 public sealed class SlipLinks(
     AccountStore accounts,
     ReferenceDataCache referenceData,

@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Access;
 /// Changes accounts, posts and absences. One commit stores the act, its audit log entry and a request to re-route open tasks. The re-routing
 /// runs afterwards.
 /// </summary>
+[Singleton]
 public sealed class UserCommands(
     UserTransactions users,
     AccountStore accounts,

@@ -54,6 +54,7 @@ public sealed record AuditLogEntryView(
 public sealed record UserQuery(string? Q = null, string? State = null, string? Cursor = null);
 
 /// <summary>Reads accounts, posts and absences. Administrators read everybody's, and other users read their own.</summary>
+[Singleton]
 public sealed class UserQueries(UserStore users, ReferenceDataCache referenceData, ViewContexts views)
 {
     /// <summary>

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Access;
 public sealed record VacancyView(string Post, int Without, int Needed, string Examples, string StandIns);
 
 /// <summary>Lists the posts that the published procedures need and nobody holds.</summary>
+[Singleton]
 public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock clock, IMemoryCache cache)
 {
     private const int MaxExamples = 3;

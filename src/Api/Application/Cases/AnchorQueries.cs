@@ -5,6 +5,7 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>
 /// Reads the anchors for administrators. An anchor is a nightly hash that makes changes to the history detectable.
 /// </summary>
+[Singleton]
 public sealed class AnchorQueries(AnchorStore anchors)
 {
     public Task<AnchorListing> ListAsync(string? cursor) => anchors.ListAsync(cursor);

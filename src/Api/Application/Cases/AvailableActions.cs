@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Cases;
 /// viewer is neither an administrator nor an assignee, it also removes the actions for which the engine denies
 /// permission. The remaining actions can still be refused for other reasons.
 /// </summary>
+[Singleton]
 public sealed class AvailableActions(CaseDryRun dryRuns)
 {
     /// <summary>A dummy reason for dry runs, because the engine checks the reason before the permission.</summary>

@@ -37,6 +37,7 @@ public sealed record OpenCaseRequest(
 );
 
 /// <summary>Runs commands on cases, for pages and the API. Each command first checks that the viewer may see the case.</summary>
+[Singleton]
 public sealed class CaseCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,

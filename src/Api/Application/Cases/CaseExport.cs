@@ -11,6 +11,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Exports cases as a workbook, newest first. Each row shows the waiting step and its assignees, or how the case ended.</summary>
+[Singleton]
 internal sealed class CaseExport(
     CaseStore cases,
     CaseQueries queries,

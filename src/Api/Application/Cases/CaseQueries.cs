@@ -54,6 +54,7 @@ public sealed record CaseEntryView(
 );
 
 /// <summary>Reads cases for one viewer. Storage checks access on every read, and this class turns the results into views.</summary>
+[Singleton]
 public sealed class CaseQueries(
     CaseStore cases,
     DeadlineStore deadlines,

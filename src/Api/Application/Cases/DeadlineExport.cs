@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Open deadlines as a workbook, the earliest first, each with how it was counted.</summary>
+[Singleton]
 internal sealed class DeadlineExport(CaseQueries cases, ViewContexts views) : IListExport
 {
     public string Id => "deadlines";

@@ -17,6 +17,7 @@ public sealed record RestrictedFault(string Mark, bool IsAsked);
 /// Repairs a fault in a restricted case, which takes two people. The head of the handling body proposes a repair on the case page. An
 /// administrator, who sees only a mark, approves it.
 /// </summary>
+[Singleton]
 public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, CaseRunner runner, ViewContexts views)
 {
     private static readonly string[] Heads = [Roles.InspectionHead, Roles.CommitteeSecretary, Roles.CellSecretary];

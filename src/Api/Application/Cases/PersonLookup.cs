@@ -4,6 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Finds a person whom a request names by number or by sign-in name.</summary>
+[Singleton]
 public sealed class PersonLookup(AccountStore accounts)
 {
     public static readonly Refusal Unknown = Refusal.ForField(

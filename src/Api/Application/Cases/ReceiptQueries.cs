@@ -18,6 +18,7 @@ public sealed record Receipt(
     string StepId
 );
 
+[Singleton]
 public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, ViewContexts views)
 {
     private static readonly TimeSpan MaxCommit = TimeSpan.FromSeconds(10);

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Cases;
 /// handling body, who also reads the access log. That head, or a person who can take the case over, may request access.
 /// For everybody else the case does not exist.
 /// </summary>
+[Singleton]
 public sealed class RestrictedCaseAccess(
     CaseStore cases,
     CaseAccessStore circles,

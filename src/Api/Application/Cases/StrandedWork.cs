@@ -7,6 +7,7 @@ namespace Procedures.Api.Application.Cases;
 public sealed record StrandedHolderView(int Person, string Name, string Post, int Items);
 
 /// <summary>Shows the administrator the tasks whose assignees cannot sign in.</summary>
+[Singleton]
 public sealed class StrandedWork(StrandedWorkStore store, ViewContexts views)
 {
     public const int MaxItems = 200;

@@ -25,6 +25,7 @@ public sealed record UndoPreview(
 );
 
 /// <summary>Discards cases and reopens them from a step, for pages and the API. The engine checks permissions.</summary>
+[Singleton]
 public sealed class UndoCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,

@@ -20,6 +20,7 @@ public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal
 /// Saves, publishes, retracts and deletes workflows. Studio repeats a write when the response was lost, so every act checks whether it has
 /// been done already. Nobody can overwrite a change that they have not seen.
 /// </summary>
+[Singleton]
 public sealed class DefinitionCommands(
     DefinitionVersionStore versions,
     ReferenceDataCache referenceData,

@@ -8,6 +8,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Checks a workflow against the office's rules and templates, as they will be when it is published.</summary>
+[Singleton]
 public sealed class DraftChecks(ReferenceDataCache referenceData, Connections connections, CaseClock clock)
 {
     /// <summary>Every problem that the administrator can fix in the workflow.</summary>

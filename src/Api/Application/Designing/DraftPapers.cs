@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Designing;
 public sealed record DraftPaperView(string Template, string? Html, IReadOnlyList<TemplateFieldView> Fields);
 
 /// <summary>Previews the papers of a draft workflow while the administrator edits their text. Nothing is written.</summary>
+[Singleton]
 public sealed class DraftPapers(
     Simulations simulations,
     SimulatedPapers simulated,

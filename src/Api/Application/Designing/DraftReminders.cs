@@ -19,6 +19,7 @@ public sealed record DraftEmailView(DateOnly On, string To, string Subject, stri
 public sealed record DraftReminder(string Of, int Row, IReadOnlyDictionary<string, string>? Outcomes);
 
 /// <summary>Previews a reminder of a draft by letting a simulated case wait for it. Nothing is written.</summary>
+[Singleton]
 public sealed class DraftReminders(
     Simulations simulations,
     MailLinks links,

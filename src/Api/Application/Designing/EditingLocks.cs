@@ -8,6 +8,7 @@ public sealed record LockHolder(string Name);
 public sealed record LockView(LockHolder Holder, bool Mine, DateTimeOffset Until);
 
 /// <summary>Lets one administrator at a time edit a procedure.</summary>
+[Singleton]
 public sealed class EditingLocks(DefinitionLockStore locks)
 {
     /// <summary>Takes or renews the lock if it can, and returns whoever holds it afterwards.</summary>

@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Designing;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>The cases that an administrator watches in Elsa Studio.</summary>
+[Singleton]
 public sealed class InstanceQueries(InstanceStore instances, CaseStore cases, DefinitionVersionStore versions)
 {
     public Task<(ImmutableArray<InstanceRow> Items, int Total)> ListAsync(ReadScope scope, InstanceFilter filter) =>

@@ -32,6 +32,7 @@ public sealed record GroupView(
 }
 
 /// <summary>Asks the engine what would become of each running case if it moved to a version. Nothing is written.</summary>
+[Singleton]
 public sealed class MoveForecasts(
     RunningCases cases,
     CaseDryRun dryRuns,

@@ -6,6 +6,7 @@ namespace Procedures.Api.Application.Designing;
 public sealed record PatternView(string Id, JsonElement Definition);
 
 /// <summary>The patterns that come with the program: <c>workflows/patterns</c>, each a procedure that works without changes.</summary>
+[Singleton]
 public sealed class Patterns(ShippedFiles files)
 {
     private readonly Lazy<ImmutableArray<PatternView>> all = new(() =>

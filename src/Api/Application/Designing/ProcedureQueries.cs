@@ -12,6 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Reads the published procedures: what they are, who may start one and with which form.</summary>
+[Singleton]
 public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dryRuns, ViewContexts views, DemoMode demo)
 {
     /// <summary>For a list to choose from. Unlike <see cref="List"/>, it need not ask every organisation who may start a case.</summary>

@@ -40,6 +40,7 @@ public sealed record PublicationView(
 /// Publishes a draft. It describes the changes and which running cases would become overdue, and moves the chosen groups in batches. All of
 /// this can be undone until somebody acts. The request is stored with the version, so repeating it continues an interrupted move.
 /// </summary>
+[Singleton]
 public sealed class PublishingCommands(
     DefinitionCommands definitions,
     DefinitionVersionStore versions,

@@ -12,6 +12,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Retires a procedure or takes it back into use. Both acts are written to the audit log. Running cases continue either way.</summary>
+[Singleton]
 public sealed class RetirementCommands(
     IDatabase database,
     DefinitionVersionStore versions,

@@ -9,6 +9,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Reads the open cases of a procedure.</summary>
+[Singleton]
 public sealed class RunningCases(PublicationStore publications)
 {
     internal const int BatchSize = 200;

@@ -12,6 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their workflows.</summary>
+[Singleton]
 public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData)
 {
     private const int MaxCacheSize = 60;

@@ -40,6 +40,7 @@ public sealed record TemplateTrialView(
 public sealed record TrialCaseView(string Id, string Name);
 
 /// <summary>Tries the text of a template on a paper of a case that the viewer may see, or of a simulated case. Nothing is written.</summary>
+[Singleton]
 public sealed class TemplatePreviews(
     ReferenceDataCache referenceData,
     PaperQueries papers,

@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Designing;
 public sealed record ChangeView(string? Node, TextView Text);
 
 /// <summary>Says in sentences how two workflows of a procedure differ.</summary>
+[Singleton]
 public sealed class VersionComparison(
     DefinitionVersionStore versions,
     ShippedVersionStore shipped,

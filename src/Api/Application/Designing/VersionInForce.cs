@@ -20,6 +20,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Changes which version of a procedure is in force: with a second person where needed, and with an entry in the audit log.</summary>
+[Singleton]
 public sealed class VersionInForce(
     DefinitionVersionStore versions,
     TwoPersonRule rule,

@@ -29,6 +29,7 @@ internal sealed record VersionMove(string Procedure, string Version, string Reas
 /// Moves running cases to another version and back, for a publication and for an update alike. The engine decides about each case.
 /// Restricted cases move too, but are neither counted nor listed. A repeated call continues an interrupted move.
 /// </summary>
+[Singleton]
 public sealed class VersionMoves(
     RunningCases cases,
     DefinitionVersionStore versions,

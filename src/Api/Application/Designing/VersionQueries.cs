@@ -23,6 +23,7 @@ public sealed record VersionView(
 }
 
 /// <summary>Lists the versions of procedures.</summary>
+[Singleton]
 public sealed class VersionQueries(
     DefinitionVersionStore versions,
     ShippedVersionStore shipped,

@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Meetings;
 /// A person's deadlines and meetings behind a secret address. Calendar services read it, so it names no person and
 /// nothing restricted.
 /// </summary>
+[Singleton]
 public sealed class CalendarFeeds(
     CalendarFeedStore store,
     MorningStore work,

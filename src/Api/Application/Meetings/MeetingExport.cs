@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Meetings;
 
 /// <summary>Exports which meetings each cell held in a year.</summary>
+[Singleton]
 public sealed class MeetingExport(MeetingFigures figures) : IListExport
 {
     /// <summary>

@@ -58,6 +58,7 @@ public sealed record MeetingFiguresView(
 );
 
 /// <summary>Counts the meetings that cells have entered in a year, so that nobody has to report them.</summary>
+[Singleton]
 public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache referenceData, ViewContexts views)
 {
     public async Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId top, Language language)

@@ -27,6 +27,7 @@ public sealed record PaperReview(IReadOnlyList<PaperGapView> Gaps, IReadOnlyList
 /// Finds the unfilled blanks and the omitted values of existing papers. Pages show them before a step is sent, but the API
 /// reports them afterwards.
 /// </summary>
+[Singleton]
 public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
     /// <summary>Reviews the papers that a task has made. Of a list, only the row of its own case is read.</summary>

@@ -7,6 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>Stores the files that people upload. A file belongs to no case until a step refers to it.</summary>
+[Singleton]
 public sealed class FileCommands(FileStore files, IConfiguration configuration)
 {
     private const long DefaultMaxBytes = 20 * 1024 * 1024;

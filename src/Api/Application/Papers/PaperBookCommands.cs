@@ -23,6 +23,7 @@ public sealed record PaperBookView(string Series, string Papers, int Last, strin
 /// <summary>
 /// Lets an office that starts in the middle of a term or a year enter the numbers that it has already used. Numbering continues from there.
 /// </summary>
+[Singleton]
 public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     private static readonly AuditAct LastNumbersSet = new("paper-books-set", (row, _) =>

@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Papers;
 public sealed record PaperPdf(string Title, byte[] Bytes);
 
 /// <summary>Makes PDF files from the frozen papers of cases. A reader gets the same content as on the papers' pages.</summary>
+[Singleton]
 public sealed class PaperPdfs(PaperQueries papers, FictionNote fiction)
 {
     /// <summary>

@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.Papers;
 /// Makes the QR code in the upper corner of a paper. Scanning it leads, after sign-in, to the paper's step. There the user can send it,
 /// attach the signed sheet or continue. The code holds only a URL and none of the paper's content.
 /// </summary>
+[Singleton]
 public sealed class PaperQrCodes(MailLinks addresses)
 {
     private const int DotsPerSquare = 8;

@@ -89,6 +89,7 @@ public sealed record GroundView(string Words, string? Rule, bool Cited);
 /// Prints papers from the case as the viewer may see it, so hidden data cannot be printed. A paper shows what was known when it was made,
 /// whatever happened later.
 /// </summary>
+[Singleton]
 public sealed class PaperQueries(
     CaseStore cases,
     ViewContexts views,

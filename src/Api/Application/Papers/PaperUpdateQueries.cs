@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Papers;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>Finds what has happened to a paper since it was made, as far as a reader may see it.</summary>
+[Singleton]
 public sealed class PaperUpdateQueries(
     IDatabase database,
     PaperCorrections corrections,

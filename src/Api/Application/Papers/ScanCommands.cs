@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Papers;
 public sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<ScanView> Scans);
 
 /// <summary>Puts photos and scans on the line of a paper, for pages and the API alike.</summary>
+[Singleton]
 public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCommands commands)
 {
     /// <summary>Returns a case with every line that takes scans.</summary>

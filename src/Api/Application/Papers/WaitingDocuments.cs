@@ -49,6 +49,7 @@ public sealed record WaitingDocument(
 }
 
 /// <summary>Finds the Document steps assigned to a person, and dry-runs them with the next number of the register.</summary>
+[Singleton]
 public sealed class WaitingDocuments(
     InboxStore inbox,
     DefinitionStore definitions,

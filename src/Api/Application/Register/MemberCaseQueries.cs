@@ -16,6 +16,7 @@ namespace Procedures.Api.Application.Register;
 public sealed record MemberCase(CaseId? Id, string Number, string Procedure, DateOnly OpenedOn, string Status);
 
 /// <summary>The cases about a member, and those of the member's organisations that list them, such as the report of a lost card.</summary>
+[Singleton]
 public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore definitions, ViewContexts views)
 {
     public async Task<IReadOnlyList<MemberCase>> ListAsync(Viewer viewer, MemberView member, Language language)

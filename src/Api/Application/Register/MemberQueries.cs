@@ -22,6 +22,7 @@ public sealed record MemberQuery(
 );
 
 /// <summary>Reads the register for one viewer: members of their organisations and below.</summary>
+[Singleton]
 public sealed class MemberQueries(
     MemberStore members,
     ListedMemberStore listed,

@@ -24,6 +24,7 @@ public sealed record SanctionView(
 /// <summary>
 /// Adds a person's sanctions to the page for viewers who may see them. For everybody else the page looks as if there were none.
 /// </summary>
+[Singleton]
 public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
 {
     public async Task<MemberPageView> AddToPageAsync(

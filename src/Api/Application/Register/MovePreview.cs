@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>Previews how many members, cases and tasks move with an organisation.</summary>
+[Singleton]
 public sealed class MovePreview(
     MemberStore register,
     OpenCaseStore openCases,

@@ -15,6 +15,7 @@ using Procedures.Votes;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>The home page of a cell's secretary: the cell's meetings, and the members who need attention.</summary>
+[Singleton]
 public sealed class MyCellQueries(
     SubjectCaseStore cases,
     MemberStore members,

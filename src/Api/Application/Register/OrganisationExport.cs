@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Register;
 /// <summary>
 /// Exports organisations in the order of the tree, with member counts and secretaries, as a workbook that the import can read again.
 /// </summary>
+[Singleton]
 internal sealed class OrganisationExport(
     OrganisationQueries organisations,
     MemberStore members,

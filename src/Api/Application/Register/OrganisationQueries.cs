@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Register;
 /// <summary>
 /// Reads the tree for one viewer: the viewer's organisations and all below them. Of those above, only the names that a case needs.
 /// </summary>
+[Singleton]
 public sealed class OrganisationQueries(
     ReferenceDataCache referenceData,
     MemberStore members,

@@ -31,6 +31,7 @@ public sealed record ProposalView(
 /// “Đề nghị sửa”: a member or the cell's secretary proposes the right value. The secretary can also report a death. The organisation
 /// officers above accept or decline. Accepting corrects the register in the officer's name, in one commit with the answer.
 /// </summary>
+[Singleton]
 public sealed class ProposalCommands(
     ProposalStore proposals,
     RegisterCommands register,

@@ -42,6 +42,7 @@ public sealed record RegisterActResult(
 /// Changes organisations and members by hand, one act at a time across all hosts. One commit stores the change, its audit log entry and a
 /// request to re-route open tasks. The re-routing runs afterwards.
 /// </summary>
+[Singleton]
 public sealed class RegisterCommands(
     MovePreview moves,
     IDatabase database,

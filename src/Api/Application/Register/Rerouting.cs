@@ -16,6 +16,7 @@ namespace Procedures.Api.Application.Register;
 /// changes that took effect overnight. It also runs right after every change by an administrator. It may run late, twice or on several
 /// hosts: a case gets an entry only when its work goes to somebody else.
 /// </summary>
+[Singleton]
 public sealed class Rerouting(
     CaseRunner runner,
     ReferenceDataCache referenceData,

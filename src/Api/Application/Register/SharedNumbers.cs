@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Register;
 public sealed record SharedNumberView(string Kind, IReadOnlyList<SharedNumber> Holders);
 
 /// <summary>Lists duplicate numbers. Only the members' own papers say whose number is wrong.</summary>
+[Singleton]
 public sealed class SharedNumbers(SharedNumberStore numbers, MemberQueries members)
 {
     public async Task<IReadOnlyList<SharedNumberView>> ListAsync(Viewer viewer, Language language)

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Register;
 /// Passes changes of a member's record to the member's sub-cases. During a campaign everybody has a case, and this must not block a
 /// transfer, exemption or suspension. The case moves or ends as its workflow says. If the workflow says nothing, it is unchanged.
 /// </summary>
+[Singleton]
 public sealed class SubCaseUpdates(
     OpenCaseStore openCases,
     CaseRunner runner,

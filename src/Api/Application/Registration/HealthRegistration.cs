@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Operation.Health;
-using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Application.Shared;
 
@@ -8,13 +7,12 @@ namespace Procedures.Api.Application.Registration;
 
 internal static class HealthRegistration
 {
+    /// <summary>The checks are shown in this order.</summary>
     public static IServiceCollection AddHealth(this IServiceCollection services) =>
         services
             .AddSingleton<IHealthChecks, BackupChecks>()
             .AddSingleton<IHealthChecks, SafetyChecks>()
             .AddSingleton(provider => new SiteCertificate(provider.GetRequiredService<IConfiguration>()))
-            .AddSingleton<RestrictedStorage>()
-            .AddSingleton<RestoreCommands>()
             .AddSingleton<IHealthChecks, ServerChecks>()
             .AddSingleton<IHealthChecks, ReplicationChecks>()
             .AddSingleton<IHealthChecks, SendingChecks>()
@@ -25,9 +23,5 @@ internal static class HealthRegistration
             .AddSingleton<IHealthChecks, UpdateChecks>()
             .AddSingleton<IHealthChecks, RevocationChecks>()
             .AddSingleton<IHealthChecks, RuntimeChecks>()
-            .AddSingleton<SetAsideChecks>()
-            .AddSingleton<IHealthChecks>(provider => provider.GetRequiredService<SetAsideChecks>())
-            .AddSingleton<SenderDomainChecks>()
-            .AddSingleton<Doctor>()
-            .AddSingleton<HealthWatch>();
+            .AddSingleton<IHealthChecks>(provider => provider.GetRequiredService<SetAsideChecks>());
 }

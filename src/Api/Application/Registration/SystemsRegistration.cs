@@ -14,12 +14,7 @@ internal static class SystemsRegistration
             .ValidateOnStart();
         return services
             .AddSingleton<IValidateOptions<Connections>, ConnectionsCheck>()
-            .AddSingleton(provider => provider.GetRequiredService<IOptions<Connections>>().Value)
-            .AddSingleton<WebhookSender>()
-            .AddSingleton<WebhookQueries>()
-            .AddSingleton<WebhookCommands>()
-            .AddSingleton<ServiceAccounts>()
-            .AddSingleton<ServiceCalls>();
+            .AddSingleton(provider => provider.GetRequiredService<IOptions<Connections>>().Value);
     }
 
     private sealed class ConnectionsCheck : IValidateOptions<Connections>

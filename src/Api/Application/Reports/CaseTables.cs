@@ -56,6 +56,7 @@ public sealed record CaseLineView(
 );
 
 /// <summary>Makes the view "Cases" of a report.</summary>
+[Singleton]
 public sealed class CaseTables(ReportStore store, PersonStore people)
 {
     public const int PageSize = 50;

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reports;
 
 /// <summary>The view "Cases" of a report, as a workbook.</summary>
+[Singleton]
 internal sealed class ReportExport(ReportSelector selector, CaseTables tables) : IListExport
 {
     public string Id => "report";

@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Reports;
 /// Selects the cases of a report: those of the query that the viewer may open, and never a restricted one.
 /// It gives all of them or a refusal, so nothing that is built on it can show a partial total.
 /// </summary>
+[Singleton]
 public sealed class ReportSelector(ReportStore store, ReferenceDataCache referenceData, ViewContexts views)
 {
     public const int MaxFilters = 20;

@@ -40,6 +40,7 @@ public sealed record SaveViewRequest(
 /// Saves views of reports. A view holds a question and no figures, so sharing it shows nobody another unit's cases.
 /// It reaches the holders of a post in its owner's unit and below.
 /// </summary>
+[Singleton]
 public sealed class SavedViews(SavedViewStore store, ReportSelector selector, ViewContexts views)
 {
     public const int MaxNameLength = 100;

@@ -6,6 +6,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Reports;
 
 /// <summary>How long the steps of a procedure take, as a workbook.</summary>
+[Singleton]
 internal sealed class StepTimeExport(ReportSelector selector, ProcedureQueries procedures) : IListExport
 {
     public string Id => "step-times";

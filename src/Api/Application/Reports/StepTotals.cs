@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Reports;
 public sealed record StepTotalView(string Step, int Done, int Open, int Late, int? MedianWorkingDays);
 
 /// <summary>Sums up each step over all cases and versions of a procedure, for the designer's flowchart.</summary>
+[Singleton]
 public sealed class StepTotals(StepTotalStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
     public async Task<StepTotalView[]> ListAsync(string procedure, CancellationToken cancel)

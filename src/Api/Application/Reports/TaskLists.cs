@@ -22,6 +22,7 @@ public sealed record TaskLineView(CaseSummary Case, string StepName, string Unit
 public sealed record TaskListView(string Title, int Count, IReadOnlyList<TaskLineView> Lines, string? UnitAddress);
 
 /// <summary>Lists the tasks behind a number of the view "Where they wait", the longest first.</summary>
+[Singleton]
 public sealed class TaskLists(ReportStore store)
 {
     public const int PageSize = 50;

@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Reports.Leading;
 namespace Procedures.Api.Application.Reports;
 
 /// <summary>Sums up saved views in a few lines each, for the dashboard and the weekly brief.</summary>
+[Singleton]
 public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, ReportIndexer indexer)
 {
     private const int MaxGroups = 10;

@@ -27,6 +27,7 @@ public sealed record AssumptionView(string Id, string Rule, string Words, string
 /// Finds the assumed values that decide outcomes, and records who accepts them. These are the shares that a workflow uses, the
 /// counts and choices that its votes and elections use, and the answers to open questions. An override is the office's own decision, so it needs no acceptance.
 /// </summary>
+[Singleton]
 public sealed class Assumptions(
     IDatabase database,
     ReferenceDataCache referenceData,

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Rules;
 /// Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of their
 /// own organisation and below.
 /// </summary>
+[Singleton]
 public sealed class CalendarCommands(
     CalendarStore store,
     DeadlineMoves deadlineMoves,

@@ -16,6 +16,7 @@ public sealed record CalendarYearPreview(
 );
 
 /// <summary>Confirms the days off of a whole year from its official notice. Only an administrator of the province may.</summary>
+[Singleton]
 public sealed class CalendarYears(
     CalendarStore store,
     CalendarCommands commands,

@@ -5,6 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Recounts the deadlines of cases, each in a commit of its own.</summary>
+[Singleton]
 public sealed class CaseRecounts(CaseRunner runner, Quarantine quarantine)
 {
     private const int MaxParallelism = 8;

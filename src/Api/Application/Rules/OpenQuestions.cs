@@ -7,6 +7,7 @@ namespace Procedures.Api.Application.Rules;
 public sealed record OpenQuestionView(string Regulation, string Clause, string Meaning, string Question, string? Rule);
 
 /// <summary>Lists what the regulations leave open, so that only the office can answer it.</summary>
+[Singleton]
 public sealed class OpenQuestions(ShippedFiles shipped)
 {
     private readonly Lazy<RegulationClause[]> clauses = new(() =>

@@ -20,6 +20,7 @@ namespace Procedures.Api.Application.Rules;
 /// Stores an office's overrides of shipped content. One commit stores the entry, its audit log entry and the register's new version.
 /// Running deadlines are recounted afterwards.
 /// </summary>
+[Singleton]
 public sealed class OverrideCommands(
     IDatabase database,
     ReferenceDataCache referenceData,

@@ -30,6 +30,7 @@ public sealed record OverrideLineView(
 /// <summary>
 /// Exports an office's overrides as one file for another installation. Imports such a file, or shipped files that were edited by hand.
 /// </summary>
+[Singleton]
 public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock clock, OverrideCommands commands)
 {
     /// <summary>More than all templates and rules together, plus the overhead of a form.</summary>

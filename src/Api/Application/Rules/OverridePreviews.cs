@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Rules;
 /// Previews an entry: the content before and after, the open cases and deadlines that it affects, and the problems that the checks would
 /// find in the procedures that use it.
 /// </summary>
+[Singleton]
 public sealed class OverridePreviews(
     ReferenceDataCache referenceData,
     CaseClock clock,

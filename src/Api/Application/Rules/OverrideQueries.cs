@@ -32,6 +32,7 @@ public sealed record OverrideFilter(
 /// <summary>
 /// Shows the items that an office may override: the content in force, since when, its legal basis, who entered it, and where it is used.
 /// </summary>
+[Singleton]
 public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUses uses, OverrideImpactStore impact)
 {
     private const int PageSize = 50;

@@ -18,6 +18,7 @@ public sealed record UsingProcedure(WorkflowGraph Drawing, ImmutableArray<UsedAt
 /// Finds where procedures use an item that an office may override. It covers the procedures in force and those that wait for an order. The
 /// result is cached until a procedure or an override changes.
 /// </summary>
+[Singleton]
 public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVersionStore versions)
 {
     private sealed record Cache(

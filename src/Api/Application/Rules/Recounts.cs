@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Rules;
 /// Recounting a case twice gives the same day, so this can run on several hosts at once, or continue after a crash.
 /// A change is marked as done only when none of its cases has failed.
 /// </summary>
+[Singleton]
 public sealed class Recounts(
     CalendarStore calendars,
     DeadlineMoves calendarMoves,

@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>The office's rules as a workbook: what is in force today, since when and by which document.</summary>
+[Singleton]
 internal sealed class RuleExport(OverrideQueries overrides) : IListExport
 {
     public string Id => "rules";

@@ -28,6 +28,7 @@ public sealed record ValuesConfirmed(int Confirmed);
 /// Lists the values whose regulation has been replaced, and lets the office confirm them.
 /// A confirmation is an ordinary override: the same content, with the regulation in force as its basis.
 /// </summary>
+[Singleton]
 public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideCommands overrides, CaseClock clock)
 {
     public const int MaxArticleLength = 100;

@@ -3,6 +3,7 @@ using Procedures.Api.OfficeFiles.Word;
 namespace Procedures.Api.Application.Shared;
 
 /// <summary>Files and emails leave the demo and look real, so their footers say that they are fictional. Outside a demo, it adds nothing.</summary>
+[Singleton]
 public sealed class FictionNote(DemoMode? demo = null)
 {
     private static readonly Text Words = new(

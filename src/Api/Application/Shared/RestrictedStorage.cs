@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Shared;
 
 /// <summary>Restricted content is stored only where the database and its backups are encrypted. A demo has no secrets.</summary>
+[Singleton]
 public sealed class RestrictedStorage(DatabaseKey databaseKey, BackupKey backupKey, DemoMode demo)
 {
     /// <summary>Why the procedure cannot come into use on this server; null if it can.</summary>

@@ -37,6 +37,7 @@ public sealed record AccessRequest(int Number, Instant At, PersonId By, string B
     public string? Reason { get; init; }
 }
 
+[Singleton]
 public sealed class AccessRequestStore(IDatabase database)
 {
     private const string Select =

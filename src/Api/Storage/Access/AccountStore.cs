@@ -96,6 +96,7 @@ public sealed record AccountAddress(PersonId Person, string Name, OrganisationId
     public string? Former { get; init; }
 }
 
+[Singleton]
 public sealed class AccountStore(IDatabase database)
 {
     private const string Columns =

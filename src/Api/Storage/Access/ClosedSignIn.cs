@@ -5,6 +5,7 @@ namespace Procedures.Api.Storage.Access;
 /// <summary>
 /// After a restore that cannot know who was locked out since its backup, nobody gets in until the operator has named those accounts.
 /// </summary>
+[Singleton]
 public sealed class ClosedSignIn(SettingStore settings)
 {
     internal const string Setting = "sign-in-closed";

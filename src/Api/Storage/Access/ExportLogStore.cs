@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>The entries of the audit log about exported lists of people.</summary>
+[Singleton]
 public sealed class ExportLogStore(IDatabase database)
 {
     private static readonly Statement Since = new(

@@ -27,6 +27,7 @@ public sealed record Passkey(
     public bool IsLost { get; init; }
 }
 
+[Singleton]
 public sealed class PasskeyStore(IDatabase database)
 {
     private const string Columns =

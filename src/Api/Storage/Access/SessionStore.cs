@@ -7,6 +7,7 @@ namespace Procedures.Api.Storage.Access;
 public sealed record ProviderSession(string Id, string UserName, string IdToken);
 
 /// <summary>Keeps the sessions of all hosts.</summary>
+[Singleton]
 public sealed class SessionStore(IDatabase database)
 {
     private const string Columns =

@@ -5,6 +5,7 @@ namespace Procedures.Api.Storage.Access;
 public sealed record PastSignIn(Instant At, SignInOrigin Origin);
 
 /// <summary>Reads the entries of the audit log about signing in.</summary>
+[Singleton]
 public sealed class SignInLogStore(IDatabase database)
 {
     private const string SignIns = $"administration_acts where act = '{SignInActs.SignedIn}'";

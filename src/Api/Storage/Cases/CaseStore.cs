@@ -81,6 +81,7 @@ public sealed record CaseListing(ImmutableArray<CaseListRow> Items, string? Next
 public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 
 /// <summary>Reads cases through the gate.</summary>
+[Singleton]
 public sealed class CaseStore(
     IDatabase database,
     ReferenceDataCache referenceData,

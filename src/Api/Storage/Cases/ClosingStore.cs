@@ -30,6 +30,7 @@ public sealed record ClosedCases(string Reason, string[] Numbers)
 }
 
 /// <summary>Keeps the closings in the audit log. Whether a case is still closed is known only to the case itself.</summary>
+[Singleton]
 public sealed class ClosingStore(IDatabase database)
 {
     /// <summary>The code of a closing in the audit log.</summary>

@@ -47,6 +47,7 @@ public sealed record DeadlineListRow(
 public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, string? Next);
 
 /// <summary>Reads open deadlines through the gate. Waits and scheduled emails do not count as deadlines.</summary>
+[Singleton]
 public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Earliest first.</summary>
@@ -158,6 +159,7 @@ public sealed record DueDeadline(CaseId Case, int Deadline, Instant At);
 /// <summary>
 /// Gives due deadlines to the job that acts on them. Several hosts share the work: what one has claimed, the others skip for a while.
 /// </summary>
+[Singleton]
 public sealed class DueDeadlineStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement ReadNext = new(

@@ -29,6 +29,7 @@ public abstract record UploadResult
 /// Stores files as rows, so they share the backup and the transactions. An upload is staged in parts, and belongs to a case once a step
 /// links it.
 /// </summary>
+[Singleton]
 public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowances allowances, TimeProvider time)
 {
     private const int PartSize = 256 * 1024;

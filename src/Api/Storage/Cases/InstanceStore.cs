@@ -33,6 +33,7 @@ public sealed record InstanceRow(
 );
 
 /// <summary>Lists cases page by page for those who maintain the procedures. It uses the same gate as every list.</summary>
+[Singleton]
 public sealed class InstanceStore(IDatabase database)
 {
     private static readonly Statement ReadVersion = new($"select version from {CaseRows.ForSystem} where id = $1:case");

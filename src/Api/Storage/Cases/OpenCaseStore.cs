@@ -22,6 +22,7 @@ public sealed record KnownCase(
 public sealed record OpenCaseCount(string Procedure, OrganisationId Organisation, int Cases);
 
 /// <summary>Small questions about open cases, which commands ask before they change something.</summary>
+[Singleton]
 public sealed class OpenCaseStore(IDatabase database)
 {
     private static readonly Statement OfProcedure = new(

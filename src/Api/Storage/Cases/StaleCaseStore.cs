@@ -20,6 +20,7 @@ public readonly record struct Staleness(int IdleDays, DateOnly Today)
 public sealed record OpenProcedure(string Id, string Version);
 
 /// <summary>Finds the open cases that an officer may want to close in bulk. Restricted cases are never among them.</summary>
+[Singleton]
 public sealed class StaleCaseStore(IDatabase database)
 {
     private const string IsOpen = "c.status in ('running', 'suspended')";

@@ -9,6 +9,7 @@ namespace Procedures.Api.Storage.Cases;
 public sealed record StepTotal(string Step, DateOnly OpenedOn, DateOnly? DoneOn, int Count, int Late);
 
 /// <summary>Counts the tasks of all cases of a procedure in the database. Restricted cases and steps are left out.</summary>
+[Singleton]
 public sealed class StepTotalStore(IDatabase database)
 {
     private static readonly DateOnly FirstDay = new(2000, 1, 1);

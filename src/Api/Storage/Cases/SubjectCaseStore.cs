@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>The cases of one person or of a few organisations, newest first, as far as the reader may know them.</summary>
+[Singleton]
 public sealed class SubjectCaseStore(IDatabase database, CaseStore cases)
 {
     public Task<CaseState[]> AboutAsync(ReadScope scope, PersonId person) =>

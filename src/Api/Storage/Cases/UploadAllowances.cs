@@ -4,6 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>Limits one person's uploads: a day's scans at once, and then the pace of somebody working at a scanner.</summary>
+[Singleton]
 public sealed class UploadAllowances : IDisposable
 {
     public const int Megabytes = 500,

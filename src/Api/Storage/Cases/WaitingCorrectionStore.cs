@@ -4,6 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>Which officers are asked to agree to corrections. No restricted step has such a row.</summary>
+[Singleton]
 public sealed class WaitingCorrectionStore(IDatabase database)
 {
     private static readonly Statement Add = new(

@@ -16,6 +16,7 @@ public sealed record WaitingQuestion(
 );
 
 /// <summary>Finds the questions that a person has asked or is asked, so that an inbox reads no other case.</summary>
+[Singleton]
 public sealed class WaitingQuestionStore(IDatabase database)
 {
     private static readonly Statement Add = new(

@@ -29,6 +29,7 @@ public sealed record YearCase(string Procedure, OrganisationId Organisation, str
 }
 
 /// <summary>Reads the cases of a unit's year through the gate. Nothing restricted is read, whoever asks.</summary>
+[Singleton]
 public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Returns the cases that are open, and those of these procedures that were opened since a day.</summary>

@@ -5,6 +5,7 @@ namespace Procedures.Api.Storage.Database;
 /// guard. Code that holds a lock must not ask the same instance for a second one. If a silent host loses its lock, the work's further writes fail.
 /// </summary>
 /// <param name="atOnce">only a few, because each may hold a connection; names that share a semaphore merely wait for each other</param>
+[Singleton]
 public sealed class NamedLocks(IDatabase database, int atOnce = 16)
 {
     private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, atOnce).Select(_ => new SemaphoreSlim(1))];

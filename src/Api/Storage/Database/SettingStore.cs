@@ -4,6 +4,7 @@ using System.Text;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>Values that the installation keeps for itself, shared by all hosts.</summary>
+[Singleton]
 public sealed class SettingStore(IDatabase database)
 {
     internal const string SubjectKeySetting = "subject-key";

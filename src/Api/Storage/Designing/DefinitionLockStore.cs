@@ -9,6 +9,7 @@ public sealed record DefinitionLock(string Name, bool Mine, Instant Until);
 /// Records who has a procedure open for editing. A lock is renewed every 30 seconds and expires after 90, in real time. It does not prevent
 /// saving; revisions do that.
 /// </summary>
+[Singleton]
 public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(90);

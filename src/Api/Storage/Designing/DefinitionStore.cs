@@ -6,6 +6,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Storage.Designing;
 
 /// <summary>The procedures of this installation, all versions.</summary>
+[Singleton]
 public sealed class DefinitionStore(IDatabase database, ReferenceDataCache referenceData, TimeProvider time)
 {
     // a version is not put in force if a later one exists, or if the office has stopped using the procedure

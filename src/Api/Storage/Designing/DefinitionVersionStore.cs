@@ -77,6 +77,7 @@ public sealed record DraftOrigin(string? Shipped, string? MergedFrom = null, Unm
 public sealed record UnmergedDraft(string? Origin, string Json);
 
 /// <summary>The versions of all procedures, for designers. Cases use <see cref="DefinitionStore"/>, which has the published ones.</summary>
+[Singleton]
 public sealed class DefinitionVersionStore(
     IDatabase database,
     ReferenceDataCache referenceData,

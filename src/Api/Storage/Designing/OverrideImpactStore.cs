@@ -25,6 +25,7 @@ public sealed record AffectedCase(
 );
 
 /// <summary>Finds the open cases and deadlines that a change of the office's overrides would affect.</summary>
+[Singleton]
 public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
 {
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];

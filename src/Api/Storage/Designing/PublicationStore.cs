@@ -45,6 +45,7 @@ public sealed record Publication(
 public sealed record OpenCaseRow(CaseId Id, string Version, bool Shown);
 
 /// <summary>Publications, and the running cases that they move.</summary>
+[Singleton]
 public sealed class PublicationStore(IDatabase database)
 {
     private const string Columns = "version_id, procedure, previous, at, person, asked, moved, failed, undone_at";

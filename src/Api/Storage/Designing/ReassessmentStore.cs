@@ -13,6 +13,7 @@ namespace Procedures.Api.Storage.Designing;
 public sealed record ReassessedCase(FoundCase Case, ImmutableArray<Reassessed> Findings);
 
 /// <summary>Reads the histories of cases, to judge them again. It writes nothing but the log of access to restricted cases.</summary>
+[Singleton]
 public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
 {
     private const int BlockSize = 200;

@@ -7,6 +7,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Storage.Designing;
 
 /// <summary>Stores the workflows that come with the program: all new ones in one commit, or none.</summary>
+[Singleton]
 internal sealed class ReleaseImport(
     IDatabase database,
     ReleasePlanner planner,

@@ -17,6 +17,7 @@ internal sealed record ProcedurePlan(Lineage Lineage, ShippedWorkflow? File, boo
 }
 
 /// <summary>Decides what becomes of the workflows that this program ships. It writes nothing.</summary>
+[Singleton]
 public sealed class ReleasePlanner(
     ShippedFiles files,
     DefinitionVersionStore versions,

@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Designing;
 public sealed record ShippedVersion(string Id, string Procedure, int Version, Instant ArrivedAt);
 
 /// <summary>Every version that a release has brought to this installation, also those that never came into force.</summary>
+[Singleton]
 public sealed class ShippedVersionStore(IDatabase database, DefinitionVersionStore versions)
 {
     private static readonly Statement ReadAll = new(

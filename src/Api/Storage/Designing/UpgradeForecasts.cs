@@ -24,6 +24,7 @@ public sealed record UpgradeForecast(
 );
 
 /// <summary>Reads an office's database as an earlier program left it. It neither migrates nor writes.</summary>
+[Singleton]
 public sealed class UpgradeForecasts(
     IDatabase database,
     ReleasePlanner planner,

@@ -17,6 +17,7 @@ public sealed record EntryStamp(int Number, Instant At);
 public sealed record CalledMeeting(CaseId Case, Text Title, EntryStamp Entry, MeetingCalled Called);
 
 /// <summary>The tokens of calendar feeds, and the meetings that a feed shows.</summary>
+[Singleton]
 public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const string ActiveFeeds =

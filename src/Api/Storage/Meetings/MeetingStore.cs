@@ -13,6 +13,7 @@ namespace Procedures.Api.Storage.Meetings;
 /// <summary>
 /// Reads the meetings that cells owe for a month or a quarter. It uses the gate, so readers get only those of cases that they may see.
 /// </summary>
+[Singleton]
 public sealed class MeetingStore(IDatabase database)
 {
     /// <summary>Returns one meeting for each cell and period that has a case. Cells that turned out to be out of scope are left out.</summary>

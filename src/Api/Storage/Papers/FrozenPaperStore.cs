@@ -17,6 +17,7 @@ public sealed record FrozenPaper(CaseId Case, string Paper, int Listed, bool IsO
 }
 
 /// <summary>Stores papers as they were issued, and the queue of cases whose papers wait to be stored. The caller checks the gate.</summary>
+[Singleton]
 public sealed class FrozenPaperStore(IDatabase database)
 {
     internal const string Columns = "case_id, paper, listed, is_open, content, at, seal";

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Schema;
 namespace Procedures.Api.Storage.Papers;
 
 /// <summary>Finds the cases that may share a list outside a campaign of its issuer. It gives ids only; their states are read through the gate.</summary>
+[Singleton]
 public sealed class ListedCaseStore(IDatabase database)
 {
     // a case that had ended before the day of a paper cannot be on it

@@ -7,6 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Papers;
 
 /// <summary>The last numbers that offices used before the program numbered their papers.</summary>
+[Singleton]
 public sealed class PaperBookStore(IDatabase database)
 {
     private static readonly Statement Put = new(

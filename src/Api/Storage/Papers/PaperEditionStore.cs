@@ -14,6 +14,7 @@ namespace Procedures.Api.Storage.Papers;
 public sealed record PaperEdition(int Number, string Name, Instant From);
 
 /// <summary>Keeps every edition that this installation has run with, so that an upgrade rewords no paper.</summary>
+[Singleton]
 public sealed class PaperEditionStore(IDatabase database, SettingStore settings, ShippedFiles shipped, CaseClock clock)
 {
     private const string EditionSetting = "paper-edition.";

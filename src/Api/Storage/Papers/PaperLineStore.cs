@@ -45,6 +45,7 @@ public sealed record UnsummarisedPaper(
 );
 
 /// <summary>Reads registers of papers for lists, in the order of their numbers.</summary>
+[Singleton]
 public sealed class PaperLineStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const int BlockSize = 500;

@@ -28,6 +28,7 @@ public sealed record RegisterSeed(
 }
 
 /// <summary>Writes a whole register at once: one transaction, COPY on PostgreSQL.</summary>
+[Singleton]
 public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly Statement AnyOrganisation = new("select 1 from organisations limit 1");

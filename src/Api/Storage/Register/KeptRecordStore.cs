@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>Reads the records of the kinds that an office defines. The caller decides who may know them.</summary>
+[Singleton]
 public sealed class KeptRecordStore(IDatabase database)
 {
     /// <summary>The records that an organisation keeps, with their members as they were on a date.</summary>

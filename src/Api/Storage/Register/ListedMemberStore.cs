@@ -10,6 +10,7 @@ namespace Procedures.Api.Storage.Register;
 public sealed record ListedMemberRow(MemberRecord Record, string? Card, string? Email);
 
 /// <summary>Reads what the register says of many people on a date.</summary>
+[Singleton]
 public sealed class ListedMemberStore(IDatabase database)
 {
     /// <summary>The most people that one query reads.</summary>

@@ -4,6 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>Goes through the histories of the whole register, a page of people at a time.</summary>
+[Singleton]
 public sealed class MemberHistoryStore(IDatabase database)
 {
     private const int Page = 1_000;

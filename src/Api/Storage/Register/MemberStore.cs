@@ -62,6 +62,7 @@ public sealed record MemberListing(ImmutableArray<MemberListRow> Items, string? 
 public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> History);
 
 /// <summary>Reads the register's people, within the reader's units.</summary>
+[Singleton]
 public sealed class MemberStore(
     IDatabase database,
     ReferenceDataCache referenceData,

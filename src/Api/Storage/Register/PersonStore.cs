@@ -7,6 +7,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>Names and histories of people, and who can sign in. The caller decides who may see them.</summary>
+[Singleton]
 public sealed class PersonStore(IDatabase database)
 {
     private static readonly PageCache<OrganisationId, List<(PersonId Person, string Name)>> MembersByCell = new();

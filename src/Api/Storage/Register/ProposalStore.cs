@@ -21,6 +21,7 @@ public sealed record StoredProposal(
     string? Answer
 );
 
+[Singleton]
 public sealed class ProposalStore(IDatabase database)
 {
     private const string Columns =

@@ -11,6 +11,7 @@ namespace Procedures.Api.Storage.Register;
 public sealed record SanctionHistoryRow(RegisterRecord Record, long? Replaces);
 
 /// <summary>Reads every record of a person's discipline. <see cref="SanctionRights"/> decides who may read which.</summary>
+[Singleton]
 public sealed class SanctionStore(IDatabase database)
 {
     private static readonly Statement ReadSanctions = new(

@@ -10,6 +10,7 @@ namespace Procedures.Api.Storage.Register;
 public sealed record SharedNumber(string? Kind, string Group, PersonId Person, string Name, OrganisationId Cell);
 
 /// <summary>Finds the duplicate numbers that an earlier release stored, or that an undo has brought back.</summary>
+[Singleton]
 public sealed class SharedNumberStore(IDatabase database)
 {
     private const string IsMember = $"in ('{MemberStates.Official}', '{MemberStates.Probationary}')";

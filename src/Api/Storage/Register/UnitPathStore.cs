@@ -7,6 +7,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>Updates the paths of cases, work and people to today's tree after a reorganisation. Past decisions are not changed.</summary>
+[Singleton]
 public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referenceData)
 {
     // a path ends with its organisation's id, so only the rows on an outdated path must be searched

@@ -12,6 +12,7 @@ namespace Procedures.Api.Storage.Reports;
 /// Keeps the table report_cases in step with the cases. Each entry queues its case, and this writes its row later,
 /// one block in each commit. It may be stopped at any point. Hosts take turns.
 /// </summary>
+[Singleton]
 public sealed class ReportIndexer(
     IDatabase database,
     ReferenceDataCache referenceData,

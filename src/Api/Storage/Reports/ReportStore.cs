@@ -14,6 +14,7 @@ public sealed record ReportSource(IReadOnlyList<ReportedCase[]> ByOrganisation, 
 /// Reads the cases of a report. Their rows are encrypted, so SQL cannot count them. Each host keeps those that were
 /// asked for in memory, and then reads only what has changed. See docs/developers/decisions/search-and-reports-use-read-models.md.
 /// </summary>
+[Singleton]
 public sealed class ReportStore(
     IDatabase database,
     ReportIndexer indexer,

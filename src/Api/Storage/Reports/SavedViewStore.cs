@@ -22,6 +22,7 @@ public sealed record ViewSharing(string Role, OrganisationId Within);
 public readonly record struct ViewPlaces(bool OnDashboard, bool InBrief);
 
 /// <summary>Keeps saved views. Their names and filters are encrypted, because they may name a person.</summary>
+[Singleton]
 public sealed class SavedViewStore(IDatabase database)
 {
     private static readonly Statement Read = new(

@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Reports;
 public sealed record UnreadableCase(string Procedure, string Number, ReportedCase Outline);
 
 /// <summary>The cases that <see cref="ReportIndexer"/> could not read when it last tried.</summary>
+[Singleton]
 public sealed class UnreadableCases(IDatabase database)
 {
     private const string Prefix = "unreported.";

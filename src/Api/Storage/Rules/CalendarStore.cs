@@ -82,6 +82,7 @@ public sealed record StoredCalendarChange(
 public sealed record DayChange(StoredCalendarChange Change, CalendarEntry? Entry, bool RemovesInherited);
 
 /// <summary>Stores the days that override the calendar files, and finds the deadlines that they move.</summary>
+[Singleton]
 public sealed class CalendarStore(IDatabase database)
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";

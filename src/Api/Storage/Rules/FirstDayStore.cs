@@ -6,6 +6,7 @@ namespace Procedures.Api.Storage.Rules;
 /// Stores the day from which each procedure opens cases automatically. Shipped procedures have no such day until an administrator sets one.
 /// So no case opens by surprise on the morning after an office has entered its members.
 /// </summary>
+[Singleton]
 public sealed class FirstDayStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>The setting of this name, followed by the procedure, holds its <see cref="FirstDay"/>.</summary>

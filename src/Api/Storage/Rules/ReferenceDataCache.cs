@@ -8,6 +8,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>Keeps the <see cref="ReferenceData"/> up to date with its version row. On every host, the next step sees a change.</summary>
+[Singleton]
 public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) : IDisposable
 {
     private readonly SemaphoreSlim loading = new(1);

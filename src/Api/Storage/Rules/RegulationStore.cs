@@ -40,6 +40,7 @@ public sealed record StoredRegulation(string Id, Generation Edition, DocumentNam
 public sealed record RegulationContent(string Clauses, int Pages, int BlankPages);
 
 /// <summary>Keeps uploaded regulations and their clauses. Those that are ready are also in <see cref="ReferenceData"/>.</summary>
+[Singleton]
 public sealed class RegulationStore(IDatabase database)
 {
     /// <summary>The stored state of a text that is ready. A stored "ready" was never checked for secrecy marks, and is read again.</summary>

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
-using Procedures.Api.Application.Registration;
+using Procedures.Api.Application;
 using Procedures.Api.Application.Reminders.Notifications;
+using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
@@ -88,19 +89,9 @@ internal sealed class TimersHost : IAsyncDisposable
         builder.Services.AddSingleton(new DemoMode(On: false));
         builder
             .Services.AddStorage(builder.Configuration)
-            .AddTwoPeople()
-            .AddTimers(builder.Configuration)
+            .AddApplicationServices(builder.Configuration)
+            .AddHostedService(provider => provider.GetRequiredService<RecountService>())
             .AddJobs(builder.Configuration)
-            .AddCases()
-            .AddWorkItems()
-            .AddPapers()
-            .AddSigning()
-            .AddCampaigns()
-            .AddLeading()
-            .AddOrganisations()
-            .AddFigures()
-            .AddOverrides()
-            .AddLists()
             .AddTestServices(settings);
         var host = builder.Build();
         await host.Services.PrepareStorageAsync();

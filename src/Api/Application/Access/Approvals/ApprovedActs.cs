@@ -16,6 +16,7 @@ namespace Procedures.Api.Application.Access.Approvals;
 public sealed record ApprovalResult(Refusal? Refusal, HandingOutResult? Accounts = null);
 
 /// <summary>Runs an approved act through its usual command, in the name of the person who asked. It passes every check again.</summary>
+[Singleton]
 public sealed class ApprovedActs(
     UserCommands users,
     AccountHandOuts accounts,

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Shared.Viewing;
 namespace Procedures.Api.Application.Access.Approvals;
 
 /// <summary>Runs the approved acts that change which version of a procedure cases follow.</summary>
+[Singleton]
 public sealed class ApprovedPublications(PublishingCommands publishing, CorrectedCaseCommands cases)
 {
     internal async Task<ApprovalResult> RunAsync(GuardedPublication stored, Viewer requester)

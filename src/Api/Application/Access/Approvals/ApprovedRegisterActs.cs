@@ -7,6 +7,7 @@ using Procedures.Api.Application.Shared.Viewing;
 namespace Procedures.Api.Application.Access.Approvals;
 
 /// <summary>Runs approved changes of members, organisations, seats and earlier records.</summary>
+[Singleton]
 public sealed class ApprovedRegisterActs(
     RegisterCommands register,
     SeatCommands seats,

@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access.Approvals;
 
 /// <summary>Answers requests. An approval and the act that it allows are one commit.</summary>
+[Singleton]
 public sealed class RequestCommands(
     IDatabase database,
     AccessRequestStore requests,

@@ -33,6 +33,7 @@ public sealed record AccessRequestView
 public sealed record RequestShareView(string Organisation, int People);
 
 /// <summary>A request is shown to administrators, to the person who asked, to its approvers and to the people concerned.</summary>
+[Singleton]
 public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule rule, ViewContexts views)
 {
     public const int DaysListed = 30;

@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Access.TwoPeople;
 /// An act that can widen who reads restricted content, or change the base of a vote, waits for a second person. The rule never reads a
 /// restricted case, so having to wait reveals none.
 /// </summary>
+[Singleton]
 public sealed class TwoPersonRule(
     IDatabase database,
     AccessRequestStore requests,

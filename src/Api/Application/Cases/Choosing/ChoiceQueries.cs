@@ -7,6 +7,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Cases.Choosing;
 
 /// <summary>The searches behind the chooser of organisations and people.</summary>
+[Singleton]
 public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewContexts views)
 {
     /// <summary>A list up to this length is shown whole, so that a cell's secretary need not type.</summary>

@@ -7,6 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Closings;
 
 /// <summary>Closes many cases with one reason, in one transaction. A case that cannot be closed stays open, and the others go through.</summary>
+[Singleton]
 public sealed class ClosingCommands(
     CaseRunner runner,
     ClosingPlanner planner,

@@ -7,6 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Closings;
 
 /// <summary>Decides which cases can be closed. The preview and the command both use it.</summary>
+[Singleton]
 public sealed class ClosingPlanner(
     StaleCaseStore staleCases,
     OpenCaseStore openCases,

@@ -9,6 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Closings;
 
 /// <summary>Previews a closing in bulk, and shows the earlier ones.</summary>
+[Singleton]
 public sealed class ClosingQueries(
     StaleCaseStore staleCases,
     ClosingStore closings,

@@ -11,6 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Closings;
 
 /// <summary>Reopens the cases of a closing in one transaction. Skips those that cannot be reopened.</summary>
+[Singleton]
 public sealed class ClosingUndo(
     CaseRunner runner,
     CaseDryRun dryRuns,

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Cases.Content;
 /// Reads the recorded content of a case for one viewer. It reads the case once, with storage's access check, and takes missing names from
 /// the register.
 /// </summary>
+[Singleton]
 public sealed class ContentQueries(
     CaseStore cases,
     MemberStore members,

@@ -19,6 +19,7 @@ public sealed record AffectedPaper(CasePaper Paper, IReadOnlyList<FormChange> Ch
 }
 
 /// <summary>Finds the numbered papers that would disagree with their case after a correction.</summary>
+[Singleton]
 public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queries, ViewContexts views)
 {
     /// <summary>A paper is left out once a correcting paper has given the right values.</summary>

@@ -13,6 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Corrections;
 
 /// <summary>Corrects finished steps and issued papers, for pages and the API. The engine checks permissions.</summary>
+[Singleton]
 public sealed class CorrectionCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,

@@ -34,6 +34,7 @@ public sealed record WaitingCorrectionView(
 );
 
 /// <summary>Reads what can be corrected in a case, and the corrections that wait for an answer.</summary>
+[Singleton]
 public sealed class CorrectionQueries(
     CaseStore cases,
     WaitingCorrectionStore waiting,

@@ -7,6 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Corrections;
 
 /// <summary>Corrects a step by the mechanism that <see cref="FixPlanner"/> chooses.</summary>
+[Singleton]
 public sealed class FixCommands(
     CaseStore cases,
     FixPlanner planner,

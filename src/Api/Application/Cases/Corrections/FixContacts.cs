@@ -12,6 +12,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Corrections;
 
 /// <summary>Names the people who can correct what the viewer cannot, and words the request to them.</summary>
+[Singleton]
 public sealed class FixContacts(CaseStore cases, QuestionQueries questions, CaseDryRun dryRuns, ViewContexts views)
 {
     private const int MaxNamed = 3;

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Cases.Corrections;
 /// Chooses the cheapest mechanism by which the viewer can correct a step. It refuses only what the viewer can change
 /// in the form. If the viewer can do nothing, the plan names who can.
 /// </summary>
+[Singleton]
 public sealed class FixPlanner(
     CaseStore cases,
     CaseDryRun dryRuns,

@@ -38,6 +38,7 @@ internal sealed class MeetingFollowUp
 /// Takes a correction to all records of its meeting. The day, the place and the people belong to the meeting, and go to its votes. A
 /// result belongs to its case, and goes to the meeting's minutes.
 /// </summary>
+[Singleton]
 public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRuns)
 {
     /// <summary>What the records of one day have in common, even if they are on no shared sheet.</summary>

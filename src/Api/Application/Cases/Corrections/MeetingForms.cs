@@ -9,6 +9,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.Corrections;
 
 /// <summary>Adds the rest of a meeting to the form in which the meeting, or one of its votes, is corrected.</summary>
+[Singleton]
 public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewContexts views)
 {
     /// <param name="typed">the current values of the form</param>

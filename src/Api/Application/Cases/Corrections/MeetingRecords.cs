@@ -26,6 +26,7 @@ internal sealed record MeetingStep(CaseState State, Definition Definition, strin
 }
 
 /// <summary>Finds the steps that record the same meeting, among the cases that the viewer may see.</summary>
+[Singleton]
 public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, CaseStore cases, ViewContexts views)
 {
     /// <summary>Returns the meeting that has taken a vote and lists it; null if there is none, or it is being entered again.</summary>

@@ -16,6 +16,7 @@ internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Wor
 }
 
 /// <summary>Follows up a correction in the numbered papers and shared minutes that state the old value.</summary>
+[Singleton]
 public sealed class PaperFollowUps(
     AffectedPapers affectedPapers,
     MeetingCorrections meetings,

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Corrections;
 
 /// <summary>A request for a correcting paper is a question to its issuer. It fills the issuer's form, and the issued paper answers it.</summary>
+[Singleton]
 public sealed partial class PaperRequests(CaseStore cases)
 {
     /// <summary>Reads the wrong and the right words from a request that somebody has typed.</summary>

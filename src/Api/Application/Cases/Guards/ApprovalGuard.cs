@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Cases.Guards;
 /// <summary>
 /// Refuses to issue a text that its signer has not approved, or that the national system issues: on the step's page, on a sheet and over the API.
 /// </summary>
+[Singleton]
 public sealed class ApprovalGuard(
     SigningStore signing,
     PaperDrafts drafts,

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Cases.Guards;
 /// <summary>
 /// Enforces the quota of a list wherever its rows are decided. The commands of one call may belong to several lists.
 /// </summary>
+[Singleton]
 public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks locks, ViewContexts views)
 {
     /// <summary>The code of the refusal of a row that is over the quota.</summary>

@@ -21,6 +21,7 @@ public sealed record OwnRow(WorkItemKey Key, int Version, string Step, string Ba
 /// period. Rows that are decided or wait for the second person keep their places. Rows that are still open count towards their group but
 /// take no place.
 /// </summary>
+[Singleton]
 public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
 {
     /// <summary>Returns the other rows. One of the user's own rows is included if it has changed since it was read.</summary>

@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.Cases.Guards;
 /// The rules for completing work that the engine cannot check, because they reach beyond one case. A step, a sheet, an agenda, a sitting
 /// and the issuing of papers all pass this one list. Each method answers with the refusal of each command, or null if it may be written.
 /// </summary>
+[Singleton]
 public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals, QuotaGuard quota)
 {
     /// <summary>Checks the commands of one act and writes them, while nobody else can take a place in their quotas.</summary>

@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Cases.Occasions;
 /// includes imported members and those whose day passed while the host was down. <see cref="PeriodOpenings"/> opens recurring cases.
 /// Nothing is opened before a procedure's first day (<see cref="ProcedureUse.FirstDayOf"/>), if it has none, or where it is not in use.
 /// </summary>
+[Singleton]
 public sealed class DailyOpenings(
     CaseRunner runner,
     ReferenceDataCache referenceData,

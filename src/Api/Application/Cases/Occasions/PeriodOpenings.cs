@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Cases.Occasions;
 /// Opens the cases of a period for every organisation or member in scope, in batches. Each case is stored with the key of its occasion. If a
 /// host dies midway, the finished batches stay and the next run opens the rest.
 /// </summary>
+[Singleton]
 public sealed class PeriodOpenings(
     IDatabase database,
     CaseRunner runner,

@@ -24,6 +24,7 @@ public sealed record SuggestionView(
 /// <summary>
 /// The suggestions for the holders of a post. A holder opens the case with one tap, or dismisses the suggestion with a reason.
 /// </summary>
+[Singleton]
 public sealed class SuggestedWork(
     SuggestionStore suggestions,
     SuggestionFinder suggestionFinder,

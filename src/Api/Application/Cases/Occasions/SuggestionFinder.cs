@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Cases.Occasions;
 /// Members' records are read in batches. The search is skipped on days when nothing can be due, or when nothing was recorded since the last
 /// morning.
 /// </summary>
+[Singleton]
 public sealed class SuggestionFinder(
     IDatabase database,
     SuggestionStore suggestions,

@@ -7,6 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Questions;
 
 /// <summary>Asks, answers and withdraws questions. Each action commits its entry, inbox row and email together.</summary>
+[Singleton]
 public sealed class QuestionCommands(
     QuestionQueries questions,
     WaitingQuestionStore waiting,

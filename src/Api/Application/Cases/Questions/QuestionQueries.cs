@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Questions;
 
 /// <summary>Shows a person's questions and answers, in a case and in the inbox. Access to the case is checked on every read.</summary>
+[Singleton]
 public sealed class QuestionQueries(
     CaseStore cases,
     WaitingQuestionStore waiting,

@@ -31,6 +31,7 @@ public sealed record RequestForm(
 }
 
 /// <summary>Sends requests to the units below. Answering, passing on, returning and closing are ordinary acts on their cases.</summary>
+[Singleton]
 public sealed class UnitRequestCommands(CaseCommands cases, RequestFigures figures, ViewContexts views)
 {
     /// <summary>A committee with more units than this is offered only those directly below it.</summary>

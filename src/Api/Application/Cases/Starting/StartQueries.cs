@@ -13,6 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Starting;
 
 /// <summary>Finds what a viewer may start, and about whom. Each subject is checked with a dry run before it is offered.</summary>
+[Singleton]
 public sealed class StartQueries(
     DefinitionStore definitions,
     CaseRunner runner,

@@ -17,6 +17,7 @@ public sealed record CompletionResult(CommandResult Result, IReadOnlyList<Unreco
 /// Completes work. For a meeting, the work ticked on its agenda is completed in the same commit, each as an ordinary completion in its own
 /// case.
 /// </summary>
+[Singleton]
 public sealed class AgendaCommands(
     WorkItemQueries work,
     WorkItemCommands commands,

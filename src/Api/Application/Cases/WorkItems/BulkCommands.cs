@@ -44,6 +44,7 @@ public sealed record BulkView(IReadOnlyList<BulkRowView> Items);
 /// Runs the same command on many tasks, each as an ordinary action in its own case. A refused item does not affect the others. A
 /// request that is sent twice is done once.
 /// </summary>
+[Singleton]
 public sealed class BulkCommands(WorkItemCommands commands)
 {
     /// <summary>Delegates the items to a colleague.</summary>

@@ -182,6 +182,7 @@ public sealed record BulkStepView(string Name, IReadOnlyList<WorkItemKey> Items)
 /// Reads tasks as one sheet. If the workflow gives no layout, each field about the single case (a number, a name, a person) gets a
 /// column. A date, a choice or a longer text applies to all rows. Votes, numbered papers and forms with rows then have their own sheets.
 /// </summary>
+[Singleton]
 public sealed class BulkCompletionQueries(
     WorkItemQueries work,
     InboxStore inbox,

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 public sealed record PageToCopy(string Address, string Title, string Stamp);
 
 /// <summary>Says what a phone or another device may store.</summary>
+[Singleton]
 public sealed class DeviceQueries(
     InboxStore inbox,
     CaseStore cases,

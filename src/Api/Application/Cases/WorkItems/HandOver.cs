@@ -26,6 +26,7 @@ public sealed record HandOverView(
 );
 
 /// <summary>Previews the handover of ticked work. It changes nothing.</summary>
+[Singleton]
 public sealed class HandOver(
     CaseStore cases,
     CaseDryRun dryRuns,

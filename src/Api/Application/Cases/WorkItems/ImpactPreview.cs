@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// Describes, before anybody decides, whom a later step of the case will affect: members by their new cell, posts, organisations, and what
 /// is open in a cell that is dissolved. Restricted cases are never counted.
 /// </summary>
+[Singleton]
 public sealed class ImpactPreview(OpenCaseStore openCases)
 {
     internal async Task<IReadOnlyList<string>> DescribeAsync(IReadOnlyList<RegisterEffect> effects, ViewContext context)

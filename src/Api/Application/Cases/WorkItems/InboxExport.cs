@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// Exports a person's tasks as a workbook, in the order of the inbox. <see cref="InboxQuery"/> explains the filters:
 /// "box" is the tab, and "only" is its quick filter. Tasks on shared sheets are listed row by row.
 /// </summary>
+[Singleton]
 internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : IListExport
 {
     public string Id => "work";

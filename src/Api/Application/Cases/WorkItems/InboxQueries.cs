@@ -10,6 +10,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.WorkItems;
 
 /// <summary>Reads the inbox of one viewer.</summary>
+[Singleton]
 public sealed class InboxQueries(InboxStore inbox, ViewContexts views, DefinitionStore definitions)
 {
     public const string Mine = "mine",

@@ -14,6 +14,7 @@ public sealed record SheetRowRequest(WorkItemKey Key, CompleteRequest? Completio
 /// Writes the rows of a shared sheet in order, each as an ordinary action in its own case. A refused row does not affect the others. A row
 /// that is sent twice is done once. The rows are read together and share commits, so that thousands take seconds.
 /// </summary>
+[Singleton]
 public sealed class SheetCommands(
     SheetStore sheets,
     CaseRunner runner,

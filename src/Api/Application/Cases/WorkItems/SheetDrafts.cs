@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.WorkItems;
 
 /// <summary>Keeps what a viewer has typed into a shared sheet and has not sent yet.</summary>
+[Singleton]
 public sealed class SheetDrafts(SheetDraftStore drafts, InboxStore inbox, ReferenceDataCache referenceData)
 {
     /// <summary>Whether the viewer has work on the sheet.</summary>

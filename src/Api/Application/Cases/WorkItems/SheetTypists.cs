@@ -6,6 +6,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// <summary>
 /// Names the other people who are typing into the same shared sheet. All of them may write, and each row is written only once.
 /// </summary>
+[Singleton]
 public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
 {
     /// <summary>A person who has not typed for this long is taken to have left.</summary>

@@ -11,6 +11,7 @@ using Procedures.Votes;
 namespace Procedures.Api.Application.Cases.WorkItems;
 
 /// <summary>Builds the items that the forms of a sitting show.</summary>
+[Singleton]
 public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseDryRun dryRun)
 {
     private static readonly ImmutableArray<Field> PostponementFields =

@@ -19,6 +19,7 @@ public sealed record PutOffRequest(string? Reason, DateOnly? NewDate, int? Versi
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
 
 /// <summary>Runs commands on tasks, for pages and the API.</summary>
+[Singleton]
 public sealed class WorkItemCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,

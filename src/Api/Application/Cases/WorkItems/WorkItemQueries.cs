@@ -14,6 +14,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.WorkItems;
 
 /// <summary>Reads single tasks for one viewer.</summary>
+[Singleton]
 public sealed class WorkItemQueries(
     CaseStore cases,
     SheetStore sheets,

@@ -55,6 +55,7 @@ public sealed record WrittenRoundView(
 }
 
 /// <summary>Asks the members of a committee for a vote in writing.</summary>
+[Singleton]
 public sealed class WrittenVoteCommands(WorkItemCommands work)
 {
     public Task<CommandResult> AskAsync(

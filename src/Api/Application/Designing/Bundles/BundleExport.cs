@@ -9,6 +9,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>Collects what a workflow needs in another installation. Shipped content is there already.</summary>
+[Singleton]
 public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore scenarios, CaseClock clock)
 {
     public async Task<ProcedureBundle> BuildAsync(WorkflowDocument document, CancellationToken cancel)

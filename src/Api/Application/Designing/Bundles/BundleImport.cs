@@ -11,6 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>Imports a workflow with the items of its bundle that the administrator has seen and chosen.</summary>
+[Singleton]
 public sealed class BundleImport(
     ReferenceDataCache referenceData,
     OverrideExchange overrides,

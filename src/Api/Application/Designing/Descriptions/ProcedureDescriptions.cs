@@ -6,6 +6,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Designing.Descriptions;
 
 /// <summary>Describes the version in force to every official, and the latest draft to an administrator.</summary>
+[Singleton]
 public sealed class ProcedureDescriptions(
     DefinitionStore definitions,
     DefinitionVersionStore versions,

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Cases;
 namespace Procedures.Api.Application.Designing.Flowcharts;
 
 /// <summary>Reads the diagram of a case, with the path that it has taken.</summary>
+[Singleton]
 public sealed class FlowchartQueries(CaseStore cases, ViewContexts views)
 {
     public async Task<Flowchart?> FindForCaseAsync(Viewer viewer, CaseId id, Language language)

@@ -12,6 +12,7 @@ using Procedures.Simulation;
 namespace Procedures.Api.Application.Designing.Rehearsing;
 
 /// <summary>Rehearses a draft that has passed the checks, in the office's own cells. Nothing is written.</summary>
+[Singleton]
 public sealed class Rehearsals(
     Simulations simulations,
     ReferenceDataCache referenceData,

@@ -25,6 +25,7 @@ public sealed record RunItemView(string File, string Name, string Case, bool Pas
 public sealed record RunAnswer(IReadOnlyList<RunItemView> Items, CoverageView Coverage);
 
 /// <summary>The scenarios of a procedure: those that come with the system, and those that administrators saved.</summary>
+[Singleton]
 public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
 {
     private static readonly Refusal NoScenario = Refusal.ForField(

@@ -22,6 +22,7 @@ public sealed record FailedScenario(
 );
 
 /// <summary>Runs the scenarios of a procedure under a changed workflow, and updates them to match it.</summary>
+[Singleton]
 public sealed class ScenarioReview(
     ScenarioStore scenarios,
     ScenarioRuns runs,

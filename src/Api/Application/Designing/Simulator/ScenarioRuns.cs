@@ -23,6 +23,7 @@ internal sealed record ScenarioRules(ReferenceData Today, ReferenceData WhenSave
 /// Runs stored scenarios. A scenario tests the workflow, and its dates and counts follow from the rules and holidays for which it was
 /// written. So it does not fail merely because the office has changed those.
 /// </summary>
+[Singleton]
 public sealed class ScenarioRuns(
     Simulations simulations,
     ReferenceDataCache referenceData,

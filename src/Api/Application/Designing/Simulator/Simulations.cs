@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Designing.Simulator;
 /// <summary>
 /// Simulates a procedure in the built-in scene, or in a real cell with the real tree, people, calendar and rules. Nothing is written.
 /// </summary>
+[Singleton]
 public sealed class Simulations(ReferenceDataCache referenceData, PersonStore people, CaseClock clock)
 {
     public static readonly Refusal TooLong = new(

@@ -11,6 +11,7 @@ using Procedures.Simulation;
 namespace Procedures.Api.Application.Designing.Simulator;
 
 /// <summary>Finds the workflow under test, runs a scenario through it, and shows the result.</summary>
+[Singleton]
 public sealed class SimulatorQueries(
     Simulations simulations,
     DefinitionStore definitions,

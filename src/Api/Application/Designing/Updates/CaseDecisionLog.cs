@@ -17,6 +17,7 @@ internal sealed record GuardedCaseMove(string Procedure, string Reason) : Guarde
 internal sealed record GuardedCaseMoveUndo(string Procedure) : GuardedAct(GuardedKind.UndoCaseMove);
 
 /// <summary>Records what the administrator has decided about the cases of corrected versions, with a second person where needed.</summary>
+[Singleton]
 public sealed class CaseDecisionLog(
     IDatabase database,
     WaitingUpdates updates,

@@ -5,6 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing.Updates;
 
 /// <summary>Decides about the running cases whose version has a corrected legal fault: they move to the version in force, or they stay.</summary>
+[Singleton]
 public sealed class CorrectedCaseCommands(
     WaitingUpdates updates,
     CorrectedVersions corrected,

@@ -23,6 +23,7 @@ internal sealed record CorrectedProcedure(
 internal sealed record UndoableMove(CorrectionMove Move, Definition InForce);
 
 /// <summary>Finds the running cases that still follow a legal fault. The result never depends on restricted cases.</summary>
+[Singleton]
 public sealed class CorrectedVersions(
     WaitingUpdates updates,
     ShippedFiles files,

@@ -21,6 +21,7 @@ public sealed record MergeRequest(
 }
 
 /// <summary>Merges a shipped update and the office's changes into the draft. Nothing is in force until that draft is published.</summary>
+[Singleton]
 public sealed class UpdateCommands(WaitingUpdates updates, DefinitionVersionStore versions)
 {
     private static readonly Refusal NothingToMerge = new(

@@ -10,6 +10,7 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Designing.Updates;
 
 /// <summary>Shows what releases have changed, and what waits for the administrator.</summary>
+[Singleton]
 public sealed class UpdateQueries(
     WaitingUpdates updates,
     CorrectedVersions corrected,

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Designing.Updates;
 internal sealed record WaitingUpdate(Lineage Lineage, string Cause, DefinitionVersion Office, bool IsMerged);
 
 /// <summary>Finds the procedures in which a shipped version and the office's work have not been brought together.</summary>
+[Singleton]
 public sealed class WaitingUpdates(
     ShippedVersionStore shipped,
     DefinitionVersionStore versions,

@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// <summary>
 /// Exports a board as a printable workbook: the total, then each unit's figures. For a unit without lower units, it lists all cases.
 /// </summary>
+[Singleton]
 public sealed class BoardExport(CampaignQueries campaigns, CampaignCaseExport cases) : IListExport
 {
     public const string Campaign = "campaign";

@@ -23,6 +23,7 @@ public sealed record VisibleCampaign(
 /// Decides who may read a board. Every unit sees its own rows. A campaign that opens restricted cases, or was launched
 /// from a restricted step, is visible only to the people with access to the launching case.
 /// </summary>
+[Singleton]
 public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, ReferenceDataCache referenceData)
 {
     /// <param name="step">null: the only step that was launched, or the first</param>

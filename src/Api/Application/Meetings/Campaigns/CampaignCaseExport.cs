@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Meetings.Campaigns;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Exports the list behind a number of a board: each organisation or person, the state of its case, and who has the case.</summary>
+[Singleton]
 public sealed class CampaignCaseExport(CampaignQueries campaigns) : IListExport
 {
     private const double WideColumn = 36;

@@ -9,6 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Commands on a campaign outside its tasks: open its case, move a milestone, and stop or resume the launch.</summary>
+[Singleton]
 public sealed class CampaignCommands(
     CampaignStore campaigns,
     CampaignAccess access,

@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// crash halfway, or run on several hosts at once: each row that is still planned gets exactly one case.
 /// </summary>
 /// <remarks>It lets other writers go first, but only those on the same host.</remarks>
+[Singleton]
 public sealed class CampaignLauncher(
     IDatabase database,
     CampaignStore campaigns,

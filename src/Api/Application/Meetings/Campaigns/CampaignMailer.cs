@@ -7,6 +7,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Puts campaign letters into the outbox: at most one reminder a day for each unit and recipient.</summary>
+[Singleton]
 public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Whether the recipient got a letter today or on the last working day.</summary>

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// <summary>
 /// Counts the results of running campaigns. When they may be enough, it notifies the launching case, which decides whether to end.
 /// </summary>
+[Singleton]
 public sealed class CampaignMonitor(
     CampaignStore campaigns,
     CaseRunner runner,

@@ -49,6 +49,7 @@ public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
 public sealed record PreviewListView(int Count, IReadOnlyList<string> First);
 
 /// <summary>Previews the scope before a launch. Changes nothing.</summary>
+[Singleton]
 public sealed class CampaignPreview(
     OpenCaseStore openCases,
     CaseStore cases,

@@ -13,6 +13,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Reads boards and their lists for one viewer. It sums small rows and never loads a case's state.</summary>
+[Singleton]
 public sealed class CampaignQueries(
     CampaignStore campaigns,
     CampaignAccess access,

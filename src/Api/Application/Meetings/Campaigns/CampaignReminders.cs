@@ -27,6 +27,7 @@ public sealed record CampaignReminderView(
 /// also sent automatically on the days of a milestone's reminder schedule. A unit gets one email a day, however many of
 /// its cases are behind.
 /// </summary>
+[Singleton]
 public sealed class CampaignReminders(
     CampaignStore campaigns,
     CampaignAccess access,

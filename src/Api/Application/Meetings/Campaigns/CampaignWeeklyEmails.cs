@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// <summary>
 /// Emails a campaign's managers the changes in each unit, if any, on the first working day of the week.
 /// </summary>
+[Singleton]
 public sealed class CampaignWeeklyEmails(
     CampaignStore campaigns,
     Outbox outbox,

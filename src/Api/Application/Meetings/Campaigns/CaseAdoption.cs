@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// Lets a campaign count the cases that others have opened: people by hand, or other campaigns. It may crash halfway and
 /// run again, because an adopted case and its row are written in one commit.
 /// </summary>
+[Singleton]
 public sealed class CaseAdoption(
     IDatabase database,
     CampaignStore campaigns,

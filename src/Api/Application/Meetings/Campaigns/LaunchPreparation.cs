@@ -8,6 +8,7 @@ using Procedures.Campaigns;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Does what comes before a launch opens cases: it passes on moved milestones, stores the scope, and adopts existing cases.</summary>
+[Singleton]
 public sealed class LaunchPreparation(
     IDatabase database,
     CampaignStore campaigns,

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Updates the cases after a milestone was moved, and emails the units that have not reached it.</summary>
+[Singleton]
 public sealed class MilestoneMoves(
     CampaignStore campaigns,
     CaseRunner runner,

@@ -6,6 +6,7 @@ using Procedures.Campaigns;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Compares what was reached with the days that the sub-cases planned for themselves.</summary>
+[Singleton]
 public sealed class PlanQueries(SubCaseStore subCases)
 {
     /// <summary>The number of past weeks in the chart.</summary>

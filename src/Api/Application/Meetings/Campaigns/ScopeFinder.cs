@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// Finds the subjects of a step from its workflow and the register on the counting day. Both the preview and the launch
 /// use it.
 /// </summary>
+[Singleton]
 public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, CaseClock clock)
 {
     // A case without a period that was finished longer ago belongs to an earlier round.

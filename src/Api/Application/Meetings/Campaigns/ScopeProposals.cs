@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// Proposes changes of the scope from what has changed in the register since the launch. They prefill the form that adjusts the scope, and
 /// are never applied automatically.
 /// </summary>
+[Singleton]
 public sealed class ScopeProposals(
     SubCaseStore subCases,
     CampaignStore campaigns,

@@ -11,6 +11,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>Reads the columns beside a unit's own sub-cases, from today's register and the sub-cases' rows. Never loads a case's state.</summary>
+[Singleton]
 public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, ReferenceDataCache referenceData)
 {
     /// <param name="path">of the unit: "/1/12/"</param>

@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Meetings.Ratings;
 
 /// <summary>Exports the members who may be due for an award for consecutive years.</summary>
+[Singleton]
 internal sealed class DueAwardExport(RatingLists lists, ViewContexts views) : IListExport
 {
     public string Id => "awards-due";

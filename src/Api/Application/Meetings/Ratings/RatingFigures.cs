@@ -49,6 +49,7 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
 }
 
 /// <summary>Counts the register's ratings that the viewer may see: by unit, or by the kind, area or level of the organisations.</summary>
+[Singleton]
 public sealed class RatingFigures(RatingStore store, ViewContexts views)
 {
     public const string ByUnit = "unit",

@@ -9,6 +9,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Meetings.Ratings;
 
 /// <summary>Describes a person's ratings year by year from the register's records. The latest year also shows the votes.</summary>
+[Singleton]
 public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewContexts views)
 {
     private const string ByPost = "leader";

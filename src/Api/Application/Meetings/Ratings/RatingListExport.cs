@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Meetings.Ratings;
 
 /// <summary>Exports the members or organisations behind a number of the ratings.</summary>
+[Singleton]
 internal sealed class RatingListExport(RatingLists lists, RatingFigures figures) : IListExport
 {
     public string Id => "rated";

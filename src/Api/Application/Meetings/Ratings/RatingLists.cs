@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Meetings.Ratings;
 /// Lists the people and organisations behind the figures, in the order of the tree. Also lists who is due for an award for consecutive
 /// years.
 /// </summary>
+[Singleton]
 public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewContexts views)
 {
     private const int PageSize = 50;

@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Meetings.Ratings;
 
 /// <summary>The table of ratings as a workbook: each row with its numbers and shares, beside the year before.</summary>
+[Singleton]
 internal sealed class RatingTableExport(RatingFigures figures) : IListExport
 {
     public string Id => "ratings";

@@ -22,6 +22,7 @@ internal sealed record AgendaItemCommand(AgendaItem Item, CaseState? Case = null
 }
 
 /// <summary>Turns the items of a sitting into commands to their cases, and the answers into results.</summary>
+[Singleton]
 public sealed class AgendaItemCommands(
     OpenVotes votes,
     WorkGuards guards,

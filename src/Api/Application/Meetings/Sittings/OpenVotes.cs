@@ -24,6 +24,7 @@ internal sealed record UncountedVote(CaseState Case, WorkItem Item, Definition D
 /// Reads the votes of a sitting. Ordinary votes are read without access to restricted data, so that none can get into
 /// the sitting's case.
 /// </summary>
+[Singleton]
 public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRun dryRun, ViewContexts views)
 {
     /// <summary>The ordinary votes that wait for a body of a committee, by procedure and number.</summary>

@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Meetings.Sittings;
 public sealed record AddItemsRequest(IReadOnlyList<WorkItemKey>? Items, string? Reason, int? Before = null);
 
 /// <summary>The commands of a sitting that affect other cases: its agenda and its result. Each is one transaction.</summary>
+[Singleton]
 public sealed class SittingCommands(
     SittingQueries sittings,
     OpenVotes votes,

@@ -9,6 +9,7 @@ public sealed record SittingPackView(SittingAgendaView Agenda, IReadOnlyList<Pac
 /// <param name="Facts">null: the case no longer waits for this vote</param>
 public sealed record PackedItem(SittingItemView Item, DecisionView? Facts);
 
+[Singleton]
 public sealed class SittingPacks(SittingQueries sittings, ContentQueries contents, ViewContexts views)
 {
     /// <summary>The pack goes to all members, so it contains nothing restricted.</summary>

@@ -11,6 +11,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Meetings.Sittings;
 
 /// <summary>The agenda of a sitting, and what may be put on it.</summary>
+[Singleton]
 public sealed class SittingQueries(
     CaseStore cases,
     OpenVotes votes,

@@ -19,6 +19,7 @@ public enum DemoWait
 public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoLogin? Seat = null);
 
 /// <summary>Shows a visitor of the demo who acts next in a case. It names only work that the visitor may see.</summary>
+[Singleton]
 public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, DemoLogins logins)
 {
     /// <param name="isFollowed">the demo signed the viewer in for this case, so the viewer may continue even where no work is visible</param>

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Reminders.Mail;
 namespace Procedures.Api.Application.Operation.Demo;
 
 /// <summary>Lets a visitor of the demo watch a reminder fire.</summary>
+[Singleton]
 public sealed class DemoClock(
     CaseClock clock,
     IClockAdvance advance,

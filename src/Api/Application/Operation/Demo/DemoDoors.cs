@@ -42,6 +42,7 @@ public sealed record DemoDoorView(DemoDoor Door, DemoLogin? Seat)
 }
 
 /// <summary>Finds the person and the page behind each door of the demo's start page.</summary>
+[Singleton]
 public sealed class DemoDoors(
     IEnumerable<DemoShowcase> showcases,
     DemoLogins logins,

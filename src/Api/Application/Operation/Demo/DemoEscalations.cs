@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Operation.Demo;
 
 /// <summary>Finds the email in which a committee's secretary learns that an admission has missed a statutory deadline.</summary>
+[Singleton]
 public sealed class DemoEscalations(
     IEnumerable<DemoShowcase> showcases,
     OpenCaseStore openCases,

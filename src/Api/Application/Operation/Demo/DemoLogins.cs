@@ -15,6 +15,7 @@ public sealed record DemoLogin(string UserName, string Name, string Post, string
 }
 
 /// <summary>Finds the account of whoever holds a post or is assigned a task.</summary>
+[Singleton]
 public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referenceData, CaseClock clock)
 {
     internal DateOnly Today => clock.Today;

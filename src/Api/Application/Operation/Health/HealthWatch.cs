@@ -9,6 +9,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Operation.Health;
 
 /// <summary>Runs the checks as a job, and emails the administrators when one starts to fail.</summary>
+[Singleton]
 public sealed class HealthWatch(
     Doctor doctor,
     HealthStore store,

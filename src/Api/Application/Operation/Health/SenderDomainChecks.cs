@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Operation.Health;
 /// Looks for the DNS records by which a recipient's server trusts our emails. Only the command "doctor" runs these checks,
 /// because a page must not wait for a name server, and an office without the Internet may have none.
 /// </summary>
+[Singleton]
 public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
 {
     private const string Spf = "spf";

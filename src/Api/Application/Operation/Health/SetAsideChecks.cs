@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Operation.SetAside;
 namespace Procedures.Api.Application.Operation.Health;
 
 /// <summary>Checks that no background work is failing. It names and counts no items, because they may be restricted.</summary>
+[Singleton]
 public sealed class SetAsideChecks(SetbackStore setbacks) : IHealthChecks
 {
     public const string Id = "background";

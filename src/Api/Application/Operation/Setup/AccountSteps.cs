@@ -8,6 +8,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>The steps of the initial setup in which people get their posts, seats and accounts.</summary>
+[Singleton]
 public sealed class AccountSteps(
     PostQueries posts,
     TwoPersonRule rule,

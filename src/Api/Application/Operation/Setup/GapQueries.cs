@@ -10,6 +10,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>Lists missing prerequisites ("gaps" in the API) before they stop a case. It reads no case, so it reveals none.</summary>
+[Singleton]
 public sealed class GapQueries(ReferenceDataCache referenceData, AccountStore accounts, CaseClock clock)
 {
     private static readonly DirectoryCache<ReferenceData, UnitNeeds> NeedsInUse = new(

@@ -5,6 +5,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
+[Singleton]
 public sealed class GroupAssumptions(ReferenceDataCache referenceData, DefinitionStore definitions)
 {
     /// <summary>Returns, by procedure, the values in force that it names and that nobody has confirmed.</summary>

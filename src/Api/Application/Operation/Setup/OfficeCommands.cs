@@ -18,6 +18,7 @@ public enum OfficeKind
 }
 
 /// <summary>Records that one committee uses the system alone, and that its province has joined.</summary>
+[Singleton]
 public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache referenceData, TwoPersonRule rule)
 {
     /// <summary>The code of the province until somebody enters its own.</summary>

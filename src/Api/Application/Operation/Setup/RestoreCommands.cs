@@ -9,6 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>What the operator does in a restored database. It is recorded in the audit log.</summary>
+[Singleton]
 public sealed class RestoreCommands(
     IDatabase database,
     Restoration restoration,

@@ -18,6 +18,7 @@ namespace Procedures.Api.Application.Operation.Setup;
 /// Changes the switchboard and the first days. No change lets anybody read more, so it needs no second person. A restricted procedure
 /// still needs its order (<see cref="SwitchCommands"/>).
 /// </summary>
+[Singleton]
 public sealed class RolloutCommands(
     IDatabase database,
     ReferenceDataCache referenceData,

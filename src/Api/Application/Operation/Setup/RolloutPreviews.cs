@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>Says what a change of the switchboard would do. It writes nothing.</summary>
+[Singleton]
 public sealed class RolloutPreviews(
     ReferenceDataCache referenceData,
     DailyOpenings openings,

@@ -7,6 +7,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>Reads the switchboard. Units whose cells are all alike share a column, so 135 communes need few columns.</summary>
+[Singleton]
 public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>The committee that uses the system alone; null if the province uses it.</summary>

@@ -30,6 +30,7 @@ public sealed record SetupStepView(
 /// Guides the first administrator through the setup, until it is finished or postponed. The progress is read from the register, not ticked
 /// by hand.
 /// </summary>
+[Singleton]
 public sealed class SetupWizard(
     SettingStore settings,
     MemberStore members,

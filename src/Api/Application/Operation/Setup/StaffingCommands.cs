@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Operation.Setup;
 public sealed record StaffingEntry(string Key, PostHolder Post, string? Name);
 
 /// <summary>Finds the people whose names were typed, and gives them posts, accounts and addresses in one act.</summary>
+[Singleton]
 public sealed class StaffingCommands(
     ChoiceQueries search,
     UserCommands users,

@@ -37,6 +37,7 @@ public sealed record StaffingGroup(
 public sealed record StaffedUnit(int Id, string Name, int Open);
 
 /// <summary>Lists the posts of a commune and of all organisations below it, for administrators.</summary>
+[Singleton]
 public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, ChoiceQueries search, ViewContexts views)
 {
     /// <summary>The province's own offices, and each organisation directly below it.</summary>

@@ -26,6 +26,7 @@ public sealed record SwitchView(
 );
 
 /// <summary>Switches on procedures that are shipped switched off. The order is recorded in the audit log.</summary>
+[Singleton]
 public sealed class SwitchCommands(
     IDatabase database,
     ReferenceDataCache referenceData,

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Operation.Setup;
 public sealed record MailTrialView(string Address, bool Sent, string Answer);
 
 /// <summary>Sends a test email to the administrator's own address.</summary>
+[Singleton]
 public sealed class TestEmail(
     AccessMails mails,
     IMailTransport transport,

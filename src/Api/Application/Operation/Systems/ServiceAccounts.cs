@@ -22,6 +22,7 @@ public sealed record ServiceAccountRequest(
 public sealed record ServiceAccountView(ServiceAccount Account, string Unit, bool IsActive);
 
 /// <summary>Administrators give other systems access and take it away. Only the hash of a token is stored.</summary>
+[Singleton]
 public sealed class ServiceAccounts(
     ServiceAccountStore store,
     IDatabase database,

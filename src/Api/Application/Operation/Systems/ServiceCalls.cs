@@ -29,6 +29,7 @@ public sealed record ServiceCaseView(
 );
 
 /// <summary>The operations of service accounts. They have the same read access as an official of their unit who can open no restricted case.</summary>
+[Singleton]
 public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections connections, ViewContexts views)
 {
     private static readonly Refusal WrongSignature = new(

@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Operation.Systems;
 namespace Procedures.Api.Application.Operation.Systems;
 
 /// <summary>Lets an administrator resend or give up messages whose delivery is failing. Ids of other messages are ignored.</summary>
+[Singleton]
 public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries, IDatabase database, CaseClock clock)
 {
     private static readonly AuditAct SentAgain = new("webhook-sent-again", (row, _) =>

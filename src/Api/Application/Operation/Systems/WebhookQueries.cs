@@ -55,6 +55,7 @@ public sealed record WebhookView(Webhook Message, string Receiver, string CaseNu
 }
 
 /// <summary>What became of the messages to other systems.</summary>
+[Singleton]
 public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections, CaseStore cases)
 {
     public const int MaxShown = 100;

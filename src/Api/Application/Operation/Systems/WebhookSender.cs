@@ -13,6 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Operation.Systems;
 
 /// <summary>Posts the queued messages to other systems. Each connection is served independently.</summary>
+[Singleton]
 public sealed class WebhookSender(
     WebhookOutbox outbox,
     Connections connections,

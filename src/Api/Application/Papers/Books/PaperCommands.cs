@@ -27,6 +27,7 @@ namespace Procedures.Api.Application.Papers.Books;
 /// on it. A step can replace a reserved number only if the user has typed that number. Verify compares only the
 /// columns that come from entries; the audit log covers the others.
 /// </remarks>
+[Singleton]
 public sealed partial class PaperCommands(
     IDatabase database,
     ReferenceDataCache referenceData,

@@ -6,6 +6,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>A book of issued papers as a workbook, the latest number first.</summary>
+[Singleton]
 internal sealed class PaperExport(PaperRegisterQueries papers, ViewContexts views) : IListExport
 {
     public string Id => "papers";

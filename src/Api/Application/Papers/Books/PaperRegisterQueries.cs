@@ -27,6 +27,7 @@ public sealed record PaperQuery(
 );
 
 /// <summary>Reads registers of papers for the people who manage them. A first read also stores <see cref="PaperSummaries"/>.</summary>
+[Singleton]
 public sealed class PaperRegisterQueries(
     IDatabase database,
     ReferenceDataCache referenceData,

@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Papers.Books;
 /// Copies the type, subject, signer and recipients of cases' papers into the register. Each paper is read without
 /// access to restricted data. This happens when its line is first read, so issuing a paper does not wait for it.
 /// </summary>
+[Singleton]
 public sealed class PaperSummaries(
     IDatabase database,
     PaperLineStore lines,

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Issuing;
 
 /// <summary>Issues many papers in one transaction, so that the numbers of each book follow each other.</summary>
+[Singleton]
 public sealed class IssueCommands(
     WaitingDocuments waiting,
     WorkGuards guards,

@@ -11,6 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Issuing;
 
 /// <summary>Reads a clerk's papers before and after they are issued together.</summary>
+[Singleton]
 public sealed class IssueQueries(
     WaitingDocuments waiting,
     ApprovalQueries approvals,

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// in the text that the reader gets, so it tells nothing about anybody else, and only a year where the paper has a
 /// year.
 /// </summary>
+[Singleton]
 public sealed class CorrectedPeople(ListedCases listed, PersonStore register, MemberStore members, Namesakes namesakes)
 {
     /// <summary>Returns what differs today, for the notice on a paper that gets no sheet.</summary>

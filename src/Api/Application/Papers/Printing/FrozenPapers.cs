@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// Stores each paper once, and returns it as stored. A job freezes a numbered paper right after its step. A paper that is read before that,
 /// or has no number, is frozen when it is first read.
 /// </summary>
+[Singleton]
 public sealed partial class FrozenPapers(
     FrozenPaperStore store,
     PaperPrinter printer,

@@ -27,6 +27,7 @@ public sealed record ListedCase(CaseState State, Definition Definition, string S
 /// Finds the cases that a paper lists: those below the issuer that have the same paper, and the same campaign or else the same period. A
 /// reader gets no row for a case that the reader may not see.
 /// </summary>
+[Singleton]
 public sealed class ListedCases(
     SubCaseStore subCases,
     ListedCaseStore withoutCampaign,

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 internal sealed record MinutesChange(DateOnly On, string? Row, FormChange Change);
 
 /// <summary>Finds what was corrected on <see cref="ListMinutes"/>, in any of their cases that the reader may see.</summary>
+[Singleton]
 public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, MemberStore members, ViewContexts views)
 {
     /// <summary>Each row costs the reading of a history. Longer minutes show only the corrections of the case that they are read in.</summary>

@@ -18,6 +18,7 @@ public sealed record PaperInCase(CasePaper Paper, FoundCase Case, IReadOnlyList<
 internal sealed record LaterCorrection(DateOnly On, FormChange? Change);
 
 /// <summary>Finds the papers that correct a paper, as far as a reader may see them.</summary>
+[Singleton]
 public sealed class PaperCorrections(
     CaseStore cases,
     SubCaseStore subCases,

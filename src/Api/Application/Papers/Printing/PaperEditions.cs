@@ -13,6 +13,7 @@ internal sealed record OpenEdition(PaperEdition Edition, TemplateCatalogue Catal
 /// <summary>
 /// Gives each paper the templates and rule values of the release that created it. The office's overrides still apply.
 /// </summary>
+[Singleton]
 public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue catalogue)
 {
     private readonly ConcurrentDictionary<string, EarlierEdition> earlierEditions = [];

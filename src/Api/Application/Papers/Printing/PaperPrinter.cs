@@ -80,6 +80,7 @@ public sealed record PaperLegalBasis(Text Words, string? Rule, bool Cited);
 /// Prints a paper from what a reader may see of its case. It uses the templates, names and rule values that were known when the paper was
 /// made. Later entries do not change it, even if they apply from an earlier day, and neither does an upgrade.
 /// </summary>
+[Singleton]
 public sealed class PaperPrinter(
     MemberStore members,
     CaseDryRun dryRuns,

@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// person. The sheets follow from the register's history, so the case gets no entry. They are frozen like any paper.
 /// </summary>
 /// <remarks>Only a correction gives a sheet. A later change of name gives none.</remarks>
+[Singleton]
 public sealed class RegisterSheets(CorrectedPeople people, FrozenPapers frozen)
 {
     /// <summary>

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 internal sealed record VoidRow(string Name, DateOnly Since, CasePaper? ReplacedBy);
 
 /// <summary>Finds the rows of a list whose cases were reopened or discarded since it was made.</summary>
+[Singleton]
 public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts views)
 {
     /// <summary>Returns only rows that the reader may see. Empty if no row is left, because the paper is then void as a whole.</summary>

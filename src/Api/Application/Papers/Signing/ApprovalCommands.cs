@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>Lets the signer approve or return drafts. Each command is one transaction and adds a remark to every case.</summary>
+[Singleton]
 public sealed class ApprovalCommands(
     ApprovalQueries queries,
     SigningStore signing,

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Papers.Signing;
 namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>Reads the drafts that wait for a signer, and their approval state for the clerk.</summary>
+[Singleton]
 public sealed class ApprovalQueries(
     SigningStore signing,
     WaitingDocuments waiting,

@@ -29,6 +29,7 @@ internal sealed record NumberedPaper(CaseState Case, CasePaper Paper, PrintedPap
 }
 
 /// <summary>Finds an issued paper for a viewer, with its status and what the viewer may do with it.</summary>
+[Singleton]
 public sealed class NumberedPapers(
     CaseStore cases,
     PaperQueries papers,

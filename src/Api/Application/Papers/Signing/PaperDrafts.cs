@@ -25,6 +25,7 @@ public sealed record PaperDraft(
 );
 
 /// <summary>Decides whether a paper needs approval, and prints it as its signer reads it.</summary>
+[Singleton]
 public sealed class PaperDrafts(
     SigningStore signing,
     PaperPrinter printer,

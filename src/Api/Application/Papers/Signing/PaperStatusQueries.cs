@@ -22,6 +22,7 @@ internal sealed record SignedFileReport(
 }
 
 /// <summary>Shows the status of an issued paper to those who may read it.</summary>
+[Singleton]
 public sealed class PaperStatusQueries(
     NumberedPapers papers,
     SigningStore signing,

@@ -11,6 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>Checks a signed PDF against the original that was handed out, and keeps it. The program itself never signs.</summary>
+[Singleton]
 public sealed class SignedFiles(
     NumberedPapers numbered,
     SignedFileStore files,

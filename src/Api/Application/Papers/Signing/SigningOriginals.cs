@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Papers.Signing;
 namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>Hands out a paper's PDF for signing.</summary>
+[Singleton]
 public sealed class SigningOriginals(NumberedPapers numbered, PaperPdfs pdfs, SignedFileStore files, SigningRoots roots)
 {
     /// <summary>

@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>Writes the acts of signing into the history of their cases.</summary>
+[Singleton]
 public sealed class SigningRemarks(ViewContexts views)
 {
     /// <summary>A restricted step of an ordinary case gets no remark, because everybody who sees the case reads its remarks.</summary>

@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Papers.Signing;
 /// The certificate authorities that the operator trusts (Signing:Roots), and their revocation lists (Signing:RevocationLists).
 /// Each setting names a file or a folder of files, in PEM or DER.
 /// </summary>
+[Singleton]
 public sealed class SigningRoots
 {
     private readonly X509Certificate2Collection certificates = [];

@@ -23,6 +23,7 @@ public sealed record SigningSwitchView(
 }
 
 /// <summary>Switches signing on or off for one issuer. The organisations below it are not affected.</summary>
+[Singleton]
 public sealed class SigningSwitch(
     SigningStore signing,
     SigningRoots roots,

@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>The clerk submits drafts to their signers. A text that is waiting or approved already is left as it is.</summary>
+[Singleton]
 public sealed class SubmitCommands(
     WaitingDocuments waiting,
     PaperDrafts drafts,

@@ -11,6 +11,7 @@ public sealed record DamagedNameView(int Person, string Name, string Suggested);
 /// Lists stored names with a capital after a combining mark: "Đinh Pơ̆T".
 /// They are not corrected automatically, because only the member's own papers say how a name is written.
 /// </summary>
+[Singleton]
 public sealed partial class DamagedNames(MarkedNameStore names, MemberQueries members)
 {
     /// <summary>Those that the viewer may correct.</summary>

@@ -20,6 +20,7 @@ namespace Procedures.Api.Application.Register.Imports;
 /// The commands of an import: upload, answer, choose, confirm, abandon, undo. Confirming is one transaction that includes its audit log
 /// entry. Confirming twice returns the first result.
 /// </summary>
+[Singleton]
 public sealed class ImportCommands(
     IDatabase database,
     ImportStore imports,

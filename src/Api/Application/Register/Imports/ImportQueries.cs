@@ -91,6 +91,7 @@ public sealed record ImportRowView(
 );
 
 /// <summary>Reads imports for one viewer.</summary>
+[Singleton]
 public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands commands, ViewContexts views)
 {
     private const int MaxCells = 6,

@@ -13,6 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Register.Imports;
 
 /// <summary>Reads an uploaded file and stores its preview, without changing the register. If a host crashes, any host can start again.</summary>
+[Singleton]
 public sealed class ImportReader(
     IDatabase database,
     ImportStore imports,
@@ -171,6 +172,7 @@ public sealed class ImportReader(
 }
 
 /// <summary>Starts reading as soon as a file is uploaded, and checks regularly for files that another host left unfinished.</summary>
+[Singleton]
 public sealed class ImportService(
     ImportReader reader,
     ImportStore imports,

@@ -16,6 +16,7 @@ namespace Procedures.Api.Application.Register.Imports;
 /// Exports members as a workbook that the import can read again. Every unchanged line is then reported as “the same”. Officers can export
 /// any list within their organisation, and a cell secretary can export the cell's list.
 /// </summary>
+[Singleton]
 public sealed class MemberExport(
     ReferenceDataCache referenceData,
     MemberStore members,

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Register.Imports;
 /// Compares a list of organisations with the tree, and stores a preview of what each line would do. A province has about 6,000
 /// organisations, so they fit into memory.
 /// </summary>
+[Singleton]
 public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
 {
     private const int BatchSize = 500;

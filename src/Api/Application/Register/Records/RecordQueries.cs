@@ -13,6 +13,7 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Register.Records;
 
 /// <summary>Reads records of the kinds that an office has defined, with their figures.</summary>
+[Singleton]
 public sealed class RecordQueries(
     ReferenceDataCache referenceData,
     KeptRecordStore store,

@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Register.Seats;
 
 /// <summary>Enters and corrects the members of bodies. One commit stores the seats and their entries in the audit log.</summary>
+[Singleton]
 public sealed class SeatCommands(
     UserTransactions users,
     TwoPersonRule rule,

@@ -31,6 +31,7 @@ public sealed record OrganisationSeatsView(string Name, DateOnly? UsualStart, Bo
 }
 
 /// <summary>The bodies of an organisation with their seats, for those who may change them.</summary>
+[Singleton]
 public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries search)
 {
     /// <summary>The search returns this many people without truncating the list.</summary>

@@ -19,6 +19,7 @@ public sealed record SuggestedBodyView(string Name, OrganisationReference Unit, 
 }
 
 /// <summary>Suggests seats from the titles in imported lists. An import itself gives no seat.</summary>
+[Singleton]
 public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register, ViewContexts views)
 {
     /// <summary>Lists seldom say that a secretary also sits on the committee.</summary>

@@ -18,6 +18,7 @@ namespace Procedures.Api.Application.Reminders.Chat;
 /// Writes every text that a page offers for a chat. Anybody may read a chat, so a text has no case's title, subject or
 /// result, and nothing restricted. People are named only as those whom it addresses.
 /// </summary>
+[Singleton]
 public sealed class ChatMessages(
     CaseStore cases,
     MailSourceStore sources,

@@ -36,6 +36,7 @@ public sealed record DigestLineView(
 );
 
 /// <summary>Shows a leader's own digest, and switches it on or off.</summary>
+[Singleton]
 public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
     private static readonly DirectoryCache<OrganisationId, Dictionary<PersonId, Leader>> Leaders = new(

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 public sealed record MailChoiceView(MailChoice Choice, IReadOnlyList<string> Allowed, bool? ReportsBelow);
 
 /// <summary>Each person's own choice of emails and short messages.</summary>
+[Singleton]
 public sealed class MailChoices(
     MailChoiceStore store,
     UserTransactions users,

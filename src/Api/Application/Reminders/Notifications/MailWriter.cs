@@ -14,6 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>Writes the email of an outbox row from the entry that caused it and the current state of the case.</summary>
+[Singleton]
 public sealed class MailWriter(MailLinks addresses, ReferenceDataCache referenceData, AccountStore accounts)
 {
     /// <summary>Returns the cases that are named by emails about several cases.</summary>

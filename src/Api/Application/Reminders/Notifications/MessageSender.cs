@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Reminders.Mail;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>Sends the outbox's short messages one by one. It runs apart from email, so a slow gateway holds up no email.</summary>
+[Singleton]
 public sealed class MessageSender(
     Outbox outbox,
     GatewayClient gateway,

@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 /// new work to people who had no email that day, or whose new work is due that day. Each person's emails are one
 /// transaction, so a host that dies continues where it stopped.
 /// </summary>
+[Singleton]
 public sealed class MorningMails(
     DigestStore deadlines,
     MorningStore store,

@@ -22,6 +22,7 @@ internal sealed record MorningRound(ReferenceData ReferenceData, Instant Now, st
 }
 
 /// <summary>Writes one person's emails and short messages in one transaction.</summary>
+[Singleton]
 public sealed class MorningWriter(
     MorningStore store,
     MovedWorkStore moves,

@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 /// Tells people at once of the tasks that they have gained or lost, if one of them is due by the next working day.
 /// Other moves wait for the morning email.
 /// </summary>
+[Singleton]
 public sealed class MovedWorkMails(
     MovedWorkStore moves,
     MorningStore store,

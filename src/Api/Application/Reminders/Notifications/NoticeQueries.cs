@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 public sealed record NoticeView(DateOnly On, string Title, string Text, string? Address);
 
 /// <summary>Lists the reminders and notices of a person's recent emails, also those that an email only counts.</summary>
+[Singleton]
 public sealed class NoticeQueries(MorningStore store, MailWriter writer, CaseStore cases)
 {
     public const int Days = 14;

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>Prepares a claimed batch for sending, and settles the emails in it that will not be sent.</summary>
+[Singleton]
 public sealed class OutboxBatches(
     Outbox outbox,
     OutboxMessages messages,

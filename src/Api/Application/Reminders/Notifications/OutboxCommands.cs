@@ -13,6 +13,7 @@ public sealed record SendAgainRequest(IReadOnlyList<long>? Ids = null, bool All 
 public sealed record SentAgainView(int Queued);
 
 /// <summary>Sends failed emails again, after an administrator has removed the cause.</summary>
+[Singleton]
 public sealed class OutboxCommands(IDatabase database, MailServerStore server, TimeProvider time)
 {
     /// <summary>Older emails are mostly about things that are over. They can be sent again one by one.</summary>

@@ -7,6 +7,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>The envelopes of emails as a workbook, for administrators; never what an email says.</summary>
+[Singleton]
 internal sealed class OutboxExport(Outbox outbox) : IListExport
 {
     public string Id => "outbox";

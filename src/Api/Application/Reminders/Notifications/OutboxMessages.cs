@@ -10,6 +10,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>Writes the messages for emails of the outbox, from what their cases say now.</summary>
+[Singleton]
 public sealed class OutboxMessages(
     MailSourceStore mailSources,
     DigestStore digests,

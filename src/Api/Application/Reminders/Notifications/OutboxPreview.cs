@@ -23,6 +23,7 @@ public sealed record RenderedMail(
 /// Shows the emails of an installation without a mail server, where nobody would get them otherwise. With a server,
 /// emails are private to their readers, and the administrator sees only envelopes.
 /// </summary>
+[Singleton]
 public sealed class OutboxPreview(
     Outbox outbox,
     MailSourceStore mailSources,

@@ -25,6 +25,7 @@ public sealed record EnvelopeView(
 /// <param name="Fault">why the mail server takes no email, in its own words; null when nothing is known to be wrong</param>
 public sealed record MailServerView(bool Configured, string? Fault);
 
+[Singleton]
 public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTransport transport)
 {
     public async Task<MailServerView> ServerAsync(Viewer viewer)

@@ -24,6 +24,7 @@ public sealed record OutboxRun(int Sent, int Kept, int Waiting, int Failed)
 /// email costs round trips rather than processor time, so two batches run in parallel when a batch is full. The
 /// transport's third connection stays free for passwords.
 /// </summary>
+[Singleton]
 public sealed class OutboxSender(
     IDatabase database,
     Outbox outbox,

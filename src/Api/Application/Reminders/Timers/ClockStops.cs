@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Cases.History;
 namespace Procedures.Api.Application.Reminders.Timers;
 
 /// <summary>Finds the next instant at which a moving clock has something to do.</summary>
+[Singleton]
 internal sealed class ClockStops(
     CaseClock clock,
     DueDeadlineStore deadlines,

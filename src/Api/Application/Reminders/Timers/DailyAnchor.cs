@@ -7,6 +7,7 @@ namespace Procedures.Api.Application.Reminders.Timers;
 /// Stores a nightly hash (the anchor) of all entries up to midnight. It waits an hour, so that any step begun before midnight has been written. The
 /// anchor also goes into the log, which is kept outside the database.
 /// </summary>
+[Singleton]
 public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, ILogger<DailyAnchor> log)
 {
     internal const string Schedule = "daily-anchor";

@@ -23,6 +23,7 @@ public sealed record DueRun(int Deadlines, int Reminders, int Opened, int Rerout
 /// Acts on everything that is due. All state is in the tables, so it may be called late, twice or by several hosts at once. Each deadline
 /// is still handled once.
 /// </summary>
+[Singleton]
 public sealed class DueWork(
     CaseRunner runner,
     DueDeadlineStore deadlines,

@@ -14,6 +14,7 @@ public sealed record Uncounted(PersonId Person, string Name, DateOnly Day);
 /// Checks every night that each member is counted by exactly one cell on each day. Steps, manual actions and imports refuse changes that
 /// would break this. Administrators see any violation that is still found.
 /// </summary>
+[Singleton]
 public sealed class NightlyCount(
     MemberHistoryStore histories,
     ReferenceDataCache referenceData,

@@ -40,6 +40,7 @@ public sealed record UnitFigures(
 /// Computes the figures of an organisation and all below it, without checking the viewer's rights. The sources are the register in memory,
 /// cases and records, typed numbers and locked numbers.
 /// </summary>
+[Singleton]
 public sealed class BoardFigures(
     MemberBookCache members,
     FigureStore store,

@@ -25,6 +25,7 @@ public sealed record DisciplineFigure(string Form, string Members);
 /// The public figures of discipline: decisions that took effect, for the whole province and for finished half-years only. In the current
 /// half-year, a figure that grows by one could identify a person.
 /// </summary>
+[Singleton]
 public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCache referenceData, ViewContexts views)
 {
     private const int HalfYearsShown = 4;

@@ -6,6 +6,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Figures;
 
 /// <summary>Exports the board as a workbook: each figure with its total, and with its value a year earlier.</summary>
+[Singleton]
 internal sealed class FigureBoardExport(FigureQueries figures) : IListExport
 {
     public string Id => "figures";
@@ -59,6 +60,7 @@ internal sealed class FigureBoardExport(FigureQueries figures) : IListExport
 }
 
 /// <summary>The list behind a figure.</summary>
+[Singleton]
 internal sealed class FigureListExport(FigureLists lists) : IListExport
 {
     public string Id => "figure-list";

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reports.Figures;
 
 /// <summary>The cases behind a number of the board, the earliest day first.</summary>
+[Singleton]
 public sealed class FigureCaseLists(FigureCaseStore cases)
 {
     /// <param name="view">the list's view, still without its lines</param>

@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Reports.Figures;
 /// <summary>
 /// Stores targets, and numbers that come from neither the register nor cases. Rows are only added. The audit log records who wrote each.
 /// </summary>
+[Singleton]
 public sealed class FigureEntries(
     FigureEntryStore store,
     IDatabase database,

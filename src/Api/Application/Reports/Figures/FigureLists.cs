@@ -8,6 +8,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Figures;
 
 /// <summary>Lists what a number of the board counts: the people, organisations, villages or cases of a unit that the viewer sees.</summary>
+[Singleton]
 public sealed class FigureLists(
     BoardFigures board,
     FigureStore store,

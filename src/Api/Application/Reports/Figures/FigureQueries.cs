@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Reports.Figures;
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);
 
 /// <summary>Reads an organisation's figures. It shows only what viewers could count in their own lists.</summary>
+[Singleton]
 public sealed class FigureQueries(BoardFigures board, FigureEntries entries, FigureLockStore locks, ViewContexts views)
 {
     /// <returns>null if the viewer may not see that unit</returns>

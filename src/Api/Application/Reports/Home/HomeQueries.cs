@@ -62,6 +62,7 @@ public sealed record DashboardView(HomeView Home, bool IsLed)
 }
 
 /// <summary>Builds a leader's dashboard. From restricted cases it shows only the leader's own work.</summary>
+[Singleton]
 public sealed class HomeQueries(InboxQueries inbox, UnitQueries units, SituationQueries situations, ViewContexts views)
 {
     private const int MaxWork = 5,

@@ -14,6 +14,7 @@ namespace Procedures.Api.Application.Reports.Leading;
 public sealed record IllustratedBrief(Brief Brief, SituationView Situation);
 
 /// <summary>The weekly brief for leaders of committees. It never mentions restricted tasks.</summary>
+[Singleton]
 public sealed class Briefs(
     SituationQueries situations,
     WeekFigureStore weeks,

@@ -25,6 +25,7 @@ public sealed record FollowUpRequest(
 /// Sends follow-ups to the assignees of tasks or the heads of their units, and records the answers. Each
 /// command is one transaction, which adds a comment to the cases of those tasks.
 /// </summary>
+[Singleton]
 public sealed class FollowUpCommands(
     OverdueQueries late,
     OverdueTaskStore lateItems,

@@ -18,6 +18,7 @@ public sealed record FollowUpOffer(
 );
 
 /// <summary>Finds the tasks that a viewer may follow up in the cases on a page, overdue or not.</summary>
+[Singleton]
 public sealed class FollowUpOffers(OverdueTaskStore deadlines, FollowUpStore followUps, ViewContexts views)
 {
     /// <returns>one offer for each deadline, the earliest first</returns>

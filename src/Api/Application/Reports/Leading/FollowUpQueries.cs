@@ -19,6 +19,7 @@ public sealed record FollowUpPreview(IReadOnlyList<FollowUpReceiver> Receivers, 
 /// <param name="OthersHoldSome">some tasks are assigned to people whom the recipient leads</param>
 public sealed record ReceivedFollowUp(FollowUp Urging, IReadOnlyList<LateRowView> Items, bool OthersHoldSome);
 
+[Singleton]
 public sealed class FollowUpQueries(
     OverdueQueries late,
     OverdueTaskStore lateItems,

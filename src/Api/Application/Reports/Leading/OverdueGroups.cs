@@ -25,6 +25,7 @@ public sealed record LateStepView(
 public sealed record LateGroupView(string Place, int Count, string Address, IReadOnlyList<LateStepView> Steps);
 
 /// <summary>Sums up a long list of overdue tasks by unit and step, the largest first.</summary>
+[Singleton]
 public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, ViewContexts views)
 {
     private const int MaxPlainList = 10;

@@ -11,6 +11,7 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>Lists overdue tasks with their assignees, for a viewer who sees the unit.</summary>
+[Singleton]
 public sealed class OverdueQueries(
     OverdueTaskStore store,
     FollowUpStore followUps,

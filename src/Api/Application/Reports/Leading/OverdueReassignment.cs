@@ -14,6 +14,7 @@ public sealed record LateHandOverView(
 );
 
 /// <summary>Lets a leader reassign one person's overdue tasks.</summary>
+[Singleton]
 public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, CaseRunner runner, ViewContexts views)
 {
     private static readonly Refusal NothingToHandOver = new(

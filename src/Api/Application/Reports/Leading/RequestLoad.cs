@@ -6,6 +6,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>Counts the requests that cells got, from whichever committee, so that a leader sees who is asked too much.</summary>
+[Singleton]
 public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
 {
     public const string InMonth = "requests-month",

@@ -12,6 +12,7 @@ using Procedures.Ratings;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>Reads a <see cref="UnitMetrics"/>.</summary>
+[Singleton]
 public sealed class UnitMetricsReader(
     MemberBookCache members,
     FigureStore figures,

@@ -11,6 +11,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>The page of a unit and its lists. Each answers null for a unit that the viewer does not see.</summary>
+[Singleton]
 public sealed class UnitQueries(
     UnitMetricsReader metricsReader,
     DutyStatusReader duties,

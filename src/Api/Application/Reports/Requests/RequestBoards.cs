@@ -10,6 +10,7 @@ using Procedures.Requests;
 namespace Procedures.Api.Application.Reports.Requests;
 
 /// <summary>Shows who has answered a request, and adds up the answers. Nothing is cached, so a correction counts at once.</summary>
+[Singleton]
 public sealed class RequestBoards(RequestReader reader, RequestFigures figures, ViewContexts views)
 {
     private const int PageSize = 50;

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Reports.Requests;
 /// Exports a request's answers: the total, then each unit that it is made of. A committee that has sent its units' totals has no row,
 /// so a column adds up to its total. With the parameter "question", it exports that question's list instead.
 /// </summary>
+[Singleton]
 public sealed class RequestExport(RequestReader reader, RequestFigures figures, ViewContexts views) : IListExport
 {
     public const string Request = "request";

@@ -13,6 +13,7 @@ internal sealed record CountedAnswer(
 );
 
 /// <summary>Answers the questions of a request that name a known figure.</summary>
+[Singleton]
 public sealed class RequestFigures(KnownFigureQueries known)
 {
     /// <summary>Lists what a request that is sent on a day can have without asking.</summary>

@@ -34,6 +34,7 @@ internal sealed record ReadRequest(
 /// Reads a request for a viewer, who gets the answers of their own units and of those below them. It reads one short row for each
 /// unit, in one statement for each level, and no answer's case.
 /// </summary>
+[Singleton]
 public sealed class RequestReader(CampaignAccess access, AnswerStore answers, CaseStore cases)
 {
     /// <summary>Returns null if the case asks nothing, or the viewer may not know of it.</summary>

@@ -8,6 +8,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Reports.Search;
 
 /// <summary>Finds the cases of a search, with the same access check as the list of cases.</summary>
+[Singleton]
 public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore inbox, ReferenceDataCache referenceData)
 {
     /// <summary>Without a prefix, the number is tried with all prefixes.</summary>

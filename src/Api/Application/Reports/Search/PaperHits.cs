@@ -8,6 +8,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Reports.Search;
 
 /// <summary>The papers of a search, the newest first.</summary>
+[Singleton]
 public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache referenceData)
 {
     /// <param name="issuers">null: any</param>

@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Reports.Search;
 namespace Procedures.Api.Application.Reports.Search;
 
 /// <summary>One search over members, organisations, cases, papers, their texts, procedures and the guide, within what the viewer may know.</summary>
+[Singleton]
 public sealed class SearchQueries(
     NameSearchStore names,
     MemberReads reads,

@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reports.Search;
 
 /// <summary>Finds words in the forms and papers of the ordinary cases of the viewer's units, and quotes the place.</summary>
+[Singleton]
 public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceDataCache referenceData)
 {
     private const int MaxCandidates = 100;

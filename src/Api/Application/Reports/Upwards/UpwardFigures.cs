@@ -10,6 +10,7 @@ using Fields = System.Collections.Generic.Dictionary<string, object?>;
 namespace Procedures.Api.Application.Reports.Upwards;
 
 /// <summary>The figures of a report, as merge fields: a table of the known figures, and sentences for the rest of the board.</summary>
+[Singleton]
 public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
 {
     /// <summary>These are always in the table. The others are there only if they count something.</summary>

@@ -21,6 +21,7 @@ public sealed record UpwardReport(OrganisationReference Unit, UpwardPeriod Perio
 }
 
 /// <summary>Drafts a unit's report for a period from its records. The judgement and the next tasks are left to be typed.</summary>
+[Singleton]
 public sealed class UpwardReports(
     UpwardFigures figures,
     PaperRegisterQueries papers,

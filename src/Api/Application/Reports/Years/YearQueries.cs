@@ -8,6 +8,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Reports.Years;
 
 /// <summary>The year of a cell or a committee. It is computed on every visit, and nothing of it is stored.</summary>
+[Singleton]
 public sealed class YearQueries(YearSources sources, MemberReads reads, ViewContexts views)
 {
     /// <summary>How many years before and after this one can be shown. Rules and calendars are known for no longer.</summary>

@@ -19,6 +19,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Reports.Years;
 
 /// <summary>Reads what a unit's year follows from: the workflows, the register and the cases. Restricted procedures are left out.</summary>
+[Singleton]
 public sealed class YearSources(
     IDatabase database,
     ReferenceDataCache referenceData,

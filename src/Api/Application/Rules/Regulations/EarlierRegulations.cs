@@ -8,6 +8,7 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Rules.Regulations;
 
 /// <summary>Reads the regulations that an earlier release has stored without looking for secrecy marks. Until then, nobody sees their text.</summary>
+[Singleton]
 public sealed class EarlierRegulations(
     IDatabase database,
     RegulationStore regulations,

@@ -41,6 +41,7 @@ public sealed record AffectedCaseView(
 }
 
 /// <summary>Lists what a changed value means for the past. It works from recorded facts, and changes no case.</summary>
+[Singleton]
 public sealed class Reassessments(
     ReassessmentStore store,
     OverrideUses uses,

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Rules.Regulations;
 /// Finds the values that rest on a regulation, and their passages. Nothing of this is stored. A decided value is one
 /// whose override cites the regulation, and the cited clause is its pinned passage.
 /// </summary>
+[Singleton]
 public sealed class RegulationChecks(
     RegulationStore regulations,
     RegulationTexts texts,

@@ -14,6 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules.Regulations;
 
 /// <summary>Stores what a person decides about values. Confirming one and taking the text's are ordinary overrides.</summary>
+[Singleton]
 public sealed class RegulationDecisions(
     IDatabase database,
     RegulationChecks checks,

@@ -9,6 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules.Regulations;
 
 /// <summary>Reads the file of a regulation into its clauses.</summary>
+[Singleton]
 public sealed class RegulationFiles(UploadParser parser)
 {
     private const string Pdf = "application/pdf";

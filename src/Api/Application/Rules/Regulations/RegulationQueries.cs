@@ -29,6 +29,7 @@ public sealed record OpenValueView(
 }
 
 /// <summary>Shows the check of a regulation.</summary>
+[Singleton]
 public sealed class RegulationQueries(
     RegulationStore regulations,
     RegulationChecks checks,

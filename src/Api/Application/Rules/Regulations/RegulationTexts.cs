@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Rules.Regulations;
 public sealed record CitedPassageView(string Rule, string Words, string Citation, IReadOnlyList<ClauseView> Clauses);
 
 /// <summary>Gives the clauses of uploaded regulations. Those never change, so the texts in use stay in memory.</summary>
+[Singleton]
 public sealed class RegulationTexts(RegulationStore regulations, ReferenceDataCache referenceData, CaseClock clock)
 {
     private const int MaxCached = 8;

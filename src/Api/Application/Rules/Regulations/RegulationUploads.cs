@@ -13,6 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules.Regulations;
 
 /// <summary>Adds, corrects and removes regulations. That changes what later papers cite, but no value.</summary>
+[Singleton]
 public sealed class RegulationUploads(
     IDatabase database,
     RegulationStore regulations,

@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.Shared.Exports;
 public sealed record DailyExportTotal(PersonId Person, string Name, DateOnly Day, int People, int Lists);
 
 /// <summary>Adds up the people in the lists that each person exports in a day. Administrators are alerted above <see cref="AlertThreshold"/>.</summary>
+[Singleton]
 public sealed class ExportMonitor(ExportLogStore exports, ReferenceDataCache referenceData)
 {
     public const int AlertThreshold = 20_000;

@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Shared.Exports;
 /// Exports every list in the same way. Its owner, its filters, the date and who exported it are written above the rows and in the audit
 /// log.
 /// </summary>
+[Singleton]
 public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDatabase database, CaseClock clock)
 {
     public static readonly AuditAct Act = new("list-exported", (row, _) =>

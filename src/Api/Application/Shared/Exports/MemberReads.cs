@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Shared.Exports;
 /// Counts the distinct members whose data each person reads in a day, on pages or through the API. Every <see cref="PerEntry"/> members add
 /// an entry to the audit log, which counts towards the alarm of <see cref="ExportMonitor"/>.
 /// </summary>
+[Singleton]
 public sealed class MemberReads(IDatabase database, CaseClock clock)
 {
     private static readonly AuditAct Act = new("members-read", (row, _) =>

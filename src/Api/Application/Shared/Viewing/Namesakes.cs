@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 /// Finds the namesakes on a list of people from several cells. <see cref="ViewContext.Names"/> knows only those who
 /// share a cell.
 /// </summary>
+[Singleton]
 public sealed class Namesakes(PersonStore register, ViewContexts views)
 {
     /// <summary>One visit asks about the same cell several times.</summary>

@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 /// <summary>
 /// Builds the context of views from the cached directory, calendar and rules, the case clock, and the sign-in names of the people shown.
 /// </summary>
+[Singleton]
 public sealed class ViewContexts(
     ReferenceDataCache referenceData,
     CaseClock clock,

@@ -15,6 +15,7 @@ public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, stri
 public sealed record OverseenCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
 
 /// <summary>Reads who is or was in the circle of a restricted case, and who has opened it. The caller checks the permission first.</summary>
+[Singleton]
 public sealed class CaseAccessStore(IDatabase database)
 {
     private static readonly Statement ReadAccessList = new(

@@ -7,6 +7,7 @@ namespace Procedures.Api.Storage.Access.Secrecy;
 /// Gives a restricted case a mark, such as "7F3A-91C2", for operators who may not know of the case. A case always has the same mark.
 /// Nobody can derive the case's address, number or opening day from it.
 /// </summary>
+[Singleton]
 public sealed class CaseMarks(SettingStore settings)
 {
     public string Compute(CaseId @case) => Compute(@case, settings.SubjectKey);

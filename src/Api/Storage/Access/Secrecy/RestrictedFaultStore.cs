@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Access.Secrecy;
 public sealed record RequestedRepair(CaseId Case, int Token, RepairAct Act, string? To, string Reason, Actor By);
 
 /// <summary>Lists restricted cases with a fault by their marks. It keeps each requested repair until an administrator runs it.</summary>
+[Singleton]
 public sealed class RestrictedFaultStore(IDatabase database, SettingStore settings, CaseMarks marks)
 {
     internal const string Key = "repair/";

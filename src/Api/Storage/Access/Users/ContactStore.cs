@@ -15,6 +15,7 @@ public sealed record Contact(
 );
 
 /// <summary>Keeps email addresses and phone numbers. The caller checks who may read them.</summary>
+[Singleton]
 public sealed class ContactStore(IDatabase database)
 {
     private static readonly ManyStatement ByPeople = new(

@@ -60,6 +60,7 @@ public sealed record AuditLogRow(
 public sealed record AuditLogPart(OrganisationId[] Committees, string[] ActsForAll);
 
 /// <summary>Reads accounts, people without an account, and the audit log. The caller checks who may read them.</summary>
+[Singleton]
 public sealed class UserStore(
     IDatabase database,
     ReferenceDataCache referenceData,

@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Access.Users;
 /// Runs acts on accounts, posts and absences one at a time across all hosts. Each sees what the one before it wrote, so two administrators
 /// cannot remove each other.
 /// </summary>
+[Singleton]
 public sealed class UserTransactions(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Runs an act in a transaction. Whatever the act does not commit is rolled back.</summary>

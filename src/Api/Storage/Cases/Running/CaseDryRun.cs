@@ -10,6 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases.Running;
 
 /// <summary>Asks the engine what a command would do and what a form offers. Nothing is written.</summary>
+[Singleton]
 public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Below this number of rows, one thread is faster than several.</summary>

@@ -10,6 +10,7 @@ namespace Procedures.Api.Storage.Cases.Running;
 /// Finds the deadlines to which a calendar gives another day than the stored one. It writes nothing.
 /// A length in working days is counted from its row. For the day of a formula or a written vote, it asks the engine.
 /// </summary>
+[Singleton]
 public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseClock clock)
 {
     private const int BlockSize = 200;

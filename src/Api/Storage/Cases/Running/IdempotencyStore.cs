@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Cases.Running;
 
 /// <summary>Stores the answers to requests that may come twice. They are deleted after some days, when nobody repeats a request.</summary>
+[Singleton]
 public sealed class IdempotencyStore(IDatabase database, TimeProvider time)
 {
     private static readonly TimeSpan Retention = TimeSpan.FromDays(7);

@@ -16,6 +16,7 @@ public sealed record FirstSubmission(bool HasEnded, string? Address);
 /// Remembers the forms that were sent, for all hosts. They are rows of the table "idempotency" that belong to no case:
 /// "body" holds the address, "answer" holds the page, and "entry" is 1 once the sending has ended.
 /// </summary>
+[Singleton]
 public sealed class SentFormStore(IDatabase database, TimeProvider time)
 {
     private static readonly CaseId NoCase = new(Guid.Empty);

@@ -14,6 +14,7 @@ namespace Procedures.Api.Storage.Cases.WorkItems;
 /// Reads a person's inbox with the counts of all tabs, in one round trip. Open work is read completely: one person has only so much, and it
 /// is searched, counted and grouped by texts that no table holds. Done work grows for ever and is read page by page.
 /// </summary>
+[Singleton]
 public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>The most words of a search that are used.</summary>

@@ -12,6 +12,7 @@ public sealed record PendingRerouting(long Id, RoutingChange Change);
 /// Changes of posts, absences and the tree for which open work is not re-routed yet. A row is written with the change and deleted after the
 /// re-routing. If a host crashes in between, the next one finds the row.
 /// </summary>
+[Singleton]
 public sealed class ReroutingStore(IDatabase database)
 {
     private const string Current = "box in ('mine', 'queue', 'taken')";

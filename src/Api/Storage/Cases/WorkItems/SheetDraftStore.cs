@@ -4,6 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases.WorkItems;
 
 /// <summary>Stores what a person has typed into a shared sheet, as one form. The draft is deleted when nothing is left to send.</summary>
+[Singleton]
 public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(

@@ -28,6 +28,7 @@ public sealed record SheetTypist(PersonId Person, string Name, Instant At);
 public sealed record SheetProgress(SheetKey Sheet, int All, int Open, Instant Since);
 
 /// <summary>Shared sheets, read as a whole: a committee's list has thousands of rows.</summary>
+[Singleton]
 public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Below this number of states, one thread reads faster than several.</summary>

@@ -14,6 +14,7 @@ public sealed record StrandedAssignee(
 );
 
 /// <summary>Finds open work whose assignees cannot sign in, apart from stand-ins. Restricted work is never among it.</summary>
+[Singleton]
 public sealed class StrandedWorkStore(IDatabase database)
 {
     private const string WithoutAccount =

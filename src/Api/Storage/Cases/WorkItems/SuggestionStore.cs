@@ -37,6 +37,7 @@ public sealed record SuggestionReader(
 }
 
 /// <summary>The table of suggestions. A case for the same occasion settles a suggestion, whoever opened it.</summary>
+[Singleton]
 public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 {
     private static readonly Statement ReadRecords = new(

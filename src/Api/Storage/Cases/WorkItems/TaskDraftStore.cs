@@ -26,6 +26,7 @@ public sealed record Draft(JsonElement Data, int Version, Instant At)
 public sealed class DraftTooLargeException() : Exception("The draft exceeds the size limit.");
 
 /// <summary>Stores what a person has typed into a task's form and not yet submitted.</summary>
+[Singleton]
 public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(

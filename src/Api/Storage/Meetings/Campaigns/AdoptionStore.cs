@@ -25,6 +25,7 @@ public sealed record AdoptableCase(
 public sealed record AdoptionSearch(int Opens, string Procedure, string Path, string? Period, DateOnly Since);
 
 /// <summary>Finds the cases that exist before a campaign opens its own. Restricted cases are never adopted.</summary>
+[Singleton]
 public sealed class AdoptionStore(IDatabase database)
 {
     private static readonly string SubjectId =

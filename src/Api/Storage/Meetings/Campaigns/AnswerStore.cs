@@ -23,6 +23,7 @@ public sealed record AnswerRow(
 public sealed record ReceivedCount(string Version, string Step, OrganisationId Unit, int InYear, int InMonth);
 
 /// <summary>Reads the answers to requests from the rows of their campaigns, never from a case. The caller checks who may see them.</summary>
+[Singleton]
 public sealed class AnswerStore(IDatabase database)
 {
     private const string IsAsked = "s.state in ('planned', 'open', 'done', 'ended')";

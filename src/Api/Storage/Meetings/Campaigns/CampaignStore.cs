@@ -56,6 +56,7 @@ public readonly record struct PlannedRow(
 );
 
 /// <summary>The tables of campaigns. A board reads its data here, never from a case.</summary>
+[Singleton]
 public sealed class CampaignStore(IDatabase database)
 {
     private static readonly Statement ReadWork = new(

@@ -15,6 +15,7 @@ public sealed record CoveringCampaign(CaseId Id, Refusal Refusal);
 /// Finds the campaign of the same procedure, launched at or above a unit, that counts somebody in it. It covers the unit
 /// for its period, or while it runs if it has none.
 /// </summary>
+[Singleton]
 public sealed class CoveringCampaigns(IDatabase database)
 {
     // a campaign that still stores its scope may not have reached the unit yet

@@ -21,6 +21,7 @@ public sealed record ScopeSubject(
 }
 
 /// <summary>Reads the register as of a counting day, to determine the scope of a campaign.</summary>
+[Singleton]
 public sealed class ScopeStore(IDatabase database)
 {
     // with more people per page, the data would survive the next garbage collection

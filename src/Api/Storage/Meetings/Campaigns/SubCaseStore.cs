@@ -50,6 +50,7 @@ public sealed record OpenWork(
 );
 
 /// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
+[Singleton]
 public sealed class SubCaseStore(IDatabase database)
 {
     public const int CursorParts = 3;

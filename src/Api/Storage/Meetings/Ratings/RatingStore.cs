@@ -51,6 +51,7 @@ public sealed record YearRatings(IReadOnlyList<(string Path, RatingCount Count)>
 }
 
 /// <summary>Reads the register's ratings. Those that no longer count, or were replaced, are left out.</summary>
+[Singleton]
 public sealed class RatingStore(IDatabase database)
 {
     private const string IsValidRating =

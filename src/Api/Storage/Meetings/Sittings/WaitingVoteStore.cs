@@ -10,6 +10,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Meetings.Sittings;
 
 /// <summary>Finds the cases that a sitting may deal with. It gives ids only; their states are read through the gate.</summary>
+[Singleton]
 public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly Statement ReadOpenSteps = new(

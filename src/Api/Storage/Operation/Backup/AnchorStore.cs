@@ -37,6 +37,7 @@ public sealed record AnchorReport(int Anchors, int Entries, ImmutableArray<Ancho
 }
 
 /// <summary>Seals the entries of all cases day by day, and checks whether the seals still match.</summary>
+[Singleton]
 public sealed class AnchorStore(IDatabase database)
 {
     private const string Select = "select until, entries, cases, hash, audit_log_end, access_log_end from anchors";

@@ -1,6 +1,7 @@
 namespace Procedures.Api.Storage.Operation.Backup;
 
 /// <summary>The progress of a long command. The command records it, and whoever started the command reads it periodically.</summary>
+[Singleton]
 public sealed class CommandProgress
 {
     /// <summary>Counts are rounded down to a multiple of this, so that they reveal nothing about restricted cases.</summary>

@@ -35,6 +35,7 @@ public sealed record VerifyReport(
 /// The operator has no access to a restricted case. Such a case is checked but not counted, and a faulty one is reported only by
 /// a mark.
 /// </summary>
+[Singleton]
 public sealed class Verification(
     IDatabase database,
     ReferenceDataCache referenceData,

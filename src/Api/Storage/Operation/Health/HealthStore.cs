@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Schema;
 namespace Procedures.Api.Storage.Operation.Health;
 
 /// <summary>Keeps what the checks of the installation need to know. All hosts and commands share it.</summary>
+[Singleton]
 public sealed class HealthStore(IDatabase database, SettingStore settings, TimeProvider time)
 {
     /// <summary>The events whose last real time is recorded.</summary>

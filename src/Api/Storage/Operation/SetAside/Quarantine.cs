@@ -19,6 +19,7 @@ public sealed record Batches<T>(WorkKind Kind, Func<T, string> KeyOf, Func<T[], 
 /// An outage of the database counts against no item: its exception ends the round.
 /// </summary>
 /// <remarks>Do not run items within an item, because a crash would count against both.</remarks>
+[Singleton]
 public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvider time, ILogger<Quarantine> log)
     : IDisposable
 {

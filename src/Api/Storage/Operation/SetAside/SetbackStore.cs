@@ -9,6 +9,7 @@ internal sealed record Attempt(string Kind, IReadOnlyList<string> Keys)
 }
 
 /// <summary>Keeps the running attempts and the <see cref="Setbacks"/> of background work. There are few, so they are rows of the settings.</summary>
+[Singleton]
 public sealed class SetbackStore(IDatabase database, TimeProvider time)
 {
     private const string AttemptPrefix = "attempt/";

@@ -12,6 +12,7 @@ public sealed record ServiceAccount(
     bool IsRevoked
 );
 
+[Singleton]
 public sealed class ServiceAccountStore(IDatabase database)
 {
     private const string Select = "select id, name, organisation, rights, last_day, token_hash from service_accounts";

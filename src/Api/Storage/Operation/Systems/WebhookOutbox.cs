@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Operation.Systems;
 
 /// <summary>The messages that steps send to other systems. Tries follow real time.</summary>
+[Singleton]
 public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 {
     private const string Columns = "case_id, number, connection, state, attempts, last_answer, queued_at";

@@ -8,6 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Papers.Signing;
 
 /// <summary>Stores which organisations have switched signing on, and the submitted drafts. The caller checks the gate.</summary>
+[Singleton]
 public sealed class SigningStore(IDatabase database)
 {
     private const string Columns = "r.id, r.case_id, r.item, r.issuer, r.signer, r.state, r.content";

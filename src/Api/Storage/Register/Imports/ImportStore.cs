@@ -5,6 +5,7 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.Storage.Register.Imports;
 
 /// <summary>Imports and their lines in the database.</summary>
+[Singleton]
 public sealed class ImportStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement LastOrganisationList = new(

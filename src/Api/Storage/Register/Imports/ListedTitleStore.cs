@@ -7,6 +7,7 @@ namespace Procedures.Api.Storage.Register.Imports;
 public sealed record ListedTitles(int Import, PersonId Person, string Name, OrganisationId Cell, string Words);
 
 /// <summary>Reads the titles of imported lists, from which seats are suggested.</summary>
+[Singleton]
 public sealed class ListedTitleStore(IDatabase database)
 {
     private static readonly Statement ReadTitles = new(

@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Register.Imports;
 public sealed record MarkedName(PersonId Person, string Name, OrganisationId Cell);
 
 /// <summary>Finds the members whose names have a mark that Unicode cannot join with its letter, such as the breve of "ơ̆".</summary>
+[Singleton]
 public sealed class MarkedNameStore(IDatabase database)
 {
     /// <summary>Lists them within the reader's units, in the order of the list of members.</summary>

@@ -29,6 +29,7 @@ public sealed class CaseDeliveries(CaseId @case)
 }
 
 /// <summary>Follows the reminders and notices of a case into the emails that contain them.</summary>
+[Singleton]
 public sealed class DeliveryStore(IDatabase database)
 {
     private static readonly Statement ReadOfCase = new(

@@ -18,6 +18,7 @@ public sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int?
 /// <summary>
 /// Reads and writes the data of digests. The reads are not filtered by reader: <see cref="DigestBoard"/> decides who gets what.
 /// </summary>
+[Singleton]
 public sealed class DigestStore(IDatabase database)
 {
     // a span belongs to everybody who currently has work that it covers

@@ -13,6 +13,7 @@ public sealed record MailChoice(string Rhythm, string? Phone)
     public static readonly MailChoice Default = new(Daily, null);
 }
 
+[Singleton]
 public sealed class MailChoiceStore(IDatabase database)
 {
     private static readonly Statement ReadAll = new("select rhythm, phone, person from mail_choices");

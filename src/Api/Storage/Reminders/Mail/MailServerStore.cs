@@ -13,6 +13,7 @@ public sealed record MailServerState(DateTimeOffset At, int Offered, bool Paused
 }
 
 /// <summary>Hosts take turns at sending, so they keep what they know of the mail server in the database.</summary>
+[Singleton]
 public sealed class MailServerStore(SettingStore settings)
 {
     private const string Setting = "mail-server";

@@ -16,6 +16,7 @@ public sealed record MailSource(CaseState? Case, CaseEntry? Entry)
 public sealed record WaitingStep(string DefinitionVersion, string Step, bool IsOnSheet);
 
 /// <summary>Reads what emails are written from. The reads are not filtered by reader.</summary>
+[Singleton]
 public sealed class MailSourceStore(IDatabase database)
 {
     private static readonly Statement ReadEntry = new(

@@ -12,6 +12,7 @@ namespace Procedures.Api.Storage.Reminders.Mail;
 public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
 
 /// <summary>The data of morning emails: who has work, what was already emailed to them, and what waits in the outbox.</summary>
+[Singleton]
 public sealed class MorningStore(
     IDatabase database,
     TimeProvider time,

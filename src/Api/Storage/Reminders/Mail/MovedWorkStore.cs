@@ -22,6 +22,7 @@ public sealed record MovedWork(CaseId Case, int Item, int Entry, string Step, Or
 }
 
 /// <summary>Keeps who has gained or lost a task, until an email has told them.</summary>
+[Singleton]
 public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache referenceData)
 {
     // The loss of restricted work is never told: its reason may be that the case now concerns the reader.

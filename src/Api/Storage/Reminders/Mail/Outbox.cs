@@ -58,6 +58,7 @@ public sealed record OutboxSearch(string? Receiver, string? Kind, DateOnly? Day)
 public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string? Next);
 
 /// <summary>The queue of emails that steps caused. The times of tries and of sending are real time.</summary>
+[Singleton]
 public sealed class Outbox(IDatabase database, TimeProvider time)
 {
     private static readonly Statement ReadWritten = new(

@@ -8,6 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Reminders.Timers;
 
 /// <summary>What the host's own jobs read. Nothing of it is shown to anybody.</summary>
+[Singleton]
 public sealed class DueWorkStore(IDatabase database)
 {
     private const int Page = 1_000;

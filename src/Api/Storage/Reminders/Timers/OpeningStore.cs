@@ -6,6 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Reminders.Timers;
 
 /// <summary>What the morning's openings read of a whole province at once.</summary>
+[Singleton]
 public sealed class OpeningStore(IDatabase database)
 {
     private static readonly Statement ReadPeriod = new(

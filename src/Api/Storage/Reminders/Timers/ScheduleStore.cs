@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Reminders.Timers;
 
 /// <summary>Stores when recurring jobs are next due, in case time. With several hosts, the one that updates the row does the work.</summary>
+[Singleton]
 public sealed class ScheduleStore(IDatabase database)
 {
     internal static readonly Statement Read = new("select next_due from schedules where name = $1:text");

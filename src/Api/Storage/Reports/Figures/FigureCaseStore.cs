@@ -24,6 +24,7 @@ public readonly record struct FigureCaseName(string Number, string Name, string?
 /// Reads the cases behind the figures of a unit. A figure is the sum of the rows that its list shows. Restricted cases are never
 /// included.
 /// </summary>
+[Singleton]
 public sealed class FigureCaseStore(
     IDatabase database,
     CampaignStore campaigns,

@@ -4,6 +4,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Storage.Reports.Figures;
 
 /// <summary>Stores targets and typed numbers. Rows are only added, and the latest one counts.</summary>
+[Singleton]
 public sealed class FigureEntryStore(IDatabase database)
 {
     private const string Columns = "kind, figure, first_day, last_day, number, source";

@@ -10,6 +10,7 @@ namespace Procedures.Api.Storage.Reports.Figures;
 public sealed record FigureLock(Instant At, PersonId By, IReadOnlyDictionary<string, FigureNumber> Figures);
 
 /// <summary>Reads what organisations have locked.</summary>
+[Singleton]
 public sealed class FigureLockStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly Statement ReadOne = new(

@@ -56,6 +56,7 @@ public sealed record OrganisationProfiles(
 );
 
 /// <summary>Counts a unit's cases and records in the database. Restricted cases are never counted.</summary>
+[Singleton]
 public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTasks, ReferenceDataCache referenceData)
 {
     // forces the index of periods: with a plain unit_path the database would use that column's index and read every case

@@ -14,6 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Reports.Figures;
 
 /// <summary>Reads what report forms count besides members: ratings, awards, badges, cards, and the data entered at admission.</summary>
+[Singleton]
 public sealed class FormFactStore(IDatabase database, RatingStore ratings, ReferenceDataCache referenceData)
 {
     private const string IsValid =

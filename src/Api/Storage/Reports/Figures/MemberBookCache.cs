@@ -9,6 +9,7 @@ namespace Procedures.Api.Storage.Reports.Figures;
 /// Caches the register's people for the figures. Rows are only ever added, so a count shows whether anything is new. Then only the
 /// histories of the people with new rows are read.
 /// </summary>
+[Singleton]
 public sealed class MemberBookCache(IDatabase database) : IDisposable
 {
     /// <summary>How many rows back to look. When two hosts write at once, a row with a lower id may appear later.</summary>

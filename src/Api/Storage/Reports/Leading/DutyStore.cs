@@ -23,6 +23,7 @@ public sealed record SuggestedPeriods(
 );
 
 /// <summary>Reads the recurring duties that were not done. Restricted cases are never among them.</summary>
+[Singleton]
 public sealed class DutyStore(IDatabase database)
 {
     private static readonly Statement ReadLapses = new(

@@ -45,6 +45,7 @@ public sealed record FollowUp(PersonId Person, DateOnly Day, string LeaderName, 
 }
 
 /// <summary>Who was followed up about which deadlines, and what they answered.</summary>
+[Singleton]
 public sealed class FollowUpStore(IDatabase database)
 {
     internal const string Columns =

@@ -13,6 +13,7 @@ public sealed record FollowedUpTask(FollowUp Urging, string Name, string UnitPat
 }
 
 /// <summary>Reads follow-ups by the unit whose work they were about. Restricted work is never among it.</summary>
+[Singleton]
 public sealed class FollowedUpTaskStore(IDatabase database)
 {
     private static readonly string Running = $"""

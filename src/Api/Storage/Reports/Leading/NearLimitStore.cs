@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Reports.Leading;
 public sealed record NearLimits(string UnitPath, string DefinitionVersion, string Of, DateOnly Due, int Count);
 
 /// <summary>Counts the statutory deadlines that end soon. Restricted cases and steps are never included.</summary>
+[Singleton]
 public sealed class NearLimitStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>A week, so that each is in a weekly brief before it ends.</summary>

@@ -54,6 +54,7 @@ public sealed record OverdueItem(
 }
 
 /// <summary>Defines overdue work for every figure, list and email of leaders. Restricted cases and steps are never included.</summary>
+[Singleton]
 public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const string CatchUpRule = "opening.catch-up";

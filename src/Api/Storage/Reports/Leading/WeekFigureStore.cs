@@ -5,6 +5,7 @@ namespace Procedures.Api.Storage.Reports.Leading;
 public sealed record WeekFigures(DateOnly Day, IReadOnlyDictionary<string, long> Numbers);
 
 /// <summary>Keeps a unit's figures from one weekly brief to the next.</summary>
+[Singleton]
 public sealed class WeekFigureStore(IDatabase database)
 {
     private static readonly Statement ReadBefore = new(

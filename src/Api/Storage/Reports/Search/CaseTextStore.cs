@@ -9,6 +9,7 @@ namespace Procedures.Api.Storage.Reports.Search;
 public sealed record CaseWithTexts(CaseState State, CasePassage[] Passages);
 
 /// <summary>Finds and reads the <see cref="CaseTexts"/> of cases. The caller checks the gate.</summary>
+[Singleton]
 public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly ManyStatement ReadPapers = new(

@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Reports.Search;
 public sealed record NamedMember(PersonId Id, string Name, DateOnly? BirthDate, OrganisationId Cell);
 
 /// <summary>Finds members by name, within the reader's units.</summary>
+[Singleton]
 public sealed class NameSearchStore(IDatabase database)
 {
     /// <summary>

@@ -12,6 +12,7 @@ namespace Procedures.Api.Storage.Reports.Search;
 public sealed record FoundPaper(PaperRow Row, string? Procedure, string? SubjectName, PersonId? Subject = null);
 
 /// <summary>Finds papers by number. Restricted papers are never found: their circle must open the case instead.</summary>
+[Singleton]
 public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Finds the papers of the cases that the reader sees, and those recorded in the registers that the reader keeps.</summary>

@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Operation.SetAside;
 namespace Procedures.Api.Storage.Reports.Search;
 
 /// <summary>Processes the <see cref="SearchQueue"/>, one block in each commit. It may be stopped at any point. Hosts take turns.</summary>
+[Singleton]
 public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, NamedLocks locks, Quarantine quarantine)
 {
     private const string LockName = "search index";

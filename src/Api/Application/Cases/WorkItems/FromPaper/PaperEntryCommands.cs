@@ -11,6 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.WorkItems.FromPaper;
 
 /// <summary>Enters the steps of a case that were done on paper. All of them are recorded in one transaction, or none is.</summary>
+[Singleton]
 public sealed class PaperEntryCommands(
     CaseStore cases,
     CaseDryRun dryRun,

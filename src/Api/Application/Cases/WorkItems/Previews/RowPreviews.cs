@@ -10,6 +10,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Cases.WorkItems.Previews;
 
 /// <summary>Prints the papers of steps that are sent together: the rows of a sheet, or the ticked lines of an agenda.</summary>
+[Singleton]
 public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
     /// <summary>Further rows are not previewed: each costs a dry run, and a committee's list has thousands.</summary>

@@ -48,6 +48,7 @@ public sealed record StepPreview(IReadOnlyList<PreviewedPaper> Papers, Refusal? 
 }
 
 /// <summary>Prints the papers of a step before it is sent. Nothing is stored, so another paper may still take the number.</summary>
+[Singleton]
 public sealed class StepPreviews(
     CaseStore cases,
     WorkItemCommands commands,

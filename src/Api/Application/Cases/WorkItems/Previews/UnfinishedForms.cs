@@ -10,6 +10,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.WorkItems.Previews;
 
 /// <summary>Lets a paper be sketched from a form that the engine does not accept yet.</summary>
+[Singleton]
 public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
 {
     /// <summary>Returns a completion with the values that can be read. It has no result of a vote or of a roll, and is never stored.</summary>

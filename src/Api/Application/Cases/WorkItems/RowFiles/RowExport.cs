@@ -12,6 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.WorkItems.RowFiles;
 
 /// <summary>Saves the rows of an open form as a workbook that <see cref="RowImport"/> reads again.</summary>
+[Singleton]
 public sealed class RowExport(CaseStore cases, ListExporter lists)
 {
     private static readonly Text HeaderOnly = new(

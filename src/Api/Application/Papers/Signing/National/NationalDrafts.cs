@@ -15,6 +15,7 @@ internal sealed record NationalDraft(WaitingDocument Document, IReadOnlyList<Rea
 }
 
 /// <summary>Hands out the drafts of papers that are signed and numbered in the national system. A draft takes no number.</summary>
+[Singleton]
 public sealed class NationalDrafts(
     WaitingDocuments waiting,
     PaperDrafts drafts,

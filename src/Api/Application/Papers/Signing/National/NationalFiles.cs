@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Papers.Signing.National;
 internal sealed record CheckedFile(byte[] Content, SignedFileReport Report);
 
 /// <summary>Checks and keeps the signed files that come back from the national system.</summary>
+[Singleton]
 public sealed class NationalFiles(
     SignedFileStore files,
     SigningRoots roots,

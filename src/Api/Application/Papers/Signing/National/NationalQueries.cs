@@ -7,6 +7,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers.Signing.National;
 
 /// <summary>Shows a clerk the status of a paper that is issued through the national system.</summary>
+[Singleton]
 public sealed class NationalQueries(
     WaitingDocuments waiting,
     NationalDrafts national,

@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Papers.Signing.National;
 /// until the signer accepts it with a reason. Our text is printed again for this, so changes to the case since the
 /// draft also show as differences.
 /// </summary>
+[Singleton]
 public sealed class NationalReturns(
     WaitingDocuments waiting,
     NationalDrafts national,

@@ -25,6 +25,7 @@ public sealed record CellBasicsView(
 );
 
 /// <summary>Enters what the first month needs of each cell, its meeting day and its term, as earlier records.</summary>
+[Singleton]
 public sealed class CellBasics(EarlierRecords records, ReferenceDataCache referenceData, ViewContexts views)
 {
     private const int MaxCells = 150;

@@ -25,6 +25,7 @@ public sealed record EarlierFilePreview(List<EarlierRow> Rows, string[] Changes,
 }
 
 /// <summary>Reads earlier records from an Excel or CSV file. It writes nothing.</summary>
+[Singleton]
 public sealed class EarlierFiles(EarlierRecords records, IDatabase database, ReferenceDataCache referenceData)
 {
     private const int MaxCharacters = 1_000_000;

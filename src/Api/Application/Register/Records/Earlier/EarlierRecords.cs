@@ -19,6 +19,7 @@ public sealed record EarlierRecordView(long Id, string Words, bool IsOfCase);
 public sealed record EarlierRecordsView(string Name, IReadOnlyList<EarlierRecordView> Items);
 
 /// <summary>Lists, enters and removes earlier records. One commit stores the records and their entries in the audit log.</summary>
+[Singleton]
 public sealed class EarlierRecords(
     IDatabase database,
     ReferenceDataCache referenceData,

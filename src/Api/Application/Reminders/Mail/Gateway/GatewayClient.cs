@@ -11,6 +11,7 @@ namespace Procedures.Api.Application.Reminders.Mail.Gateway;
 internal sealed record GatewayAnswer(MailVerdict Verdict, string Words, TimeSpan? Pause = null);
 
 /// <summary>Posts one message, signed as Standard Webhooks says.</summary>
+[Singleton]
 public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks addresses, TimeProvider time)
     : IDisposable
 {

@@ -12,6 +12,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reports.Figures.Forms;
 
 /// <summary>Exports the forms as a workbook, and records who exported them.</summary>
+[Singleton]
 public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <returns>the name of the file, or why there is none</returns>

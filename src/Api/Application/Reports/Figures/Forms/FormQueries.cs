@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Reports.Figures.Forms;
 /// <summary>
 /// Shows the report forms to whoever sees the organisation. Expulsions are shown only where the number cannot identify a person.
 /// </summary>
+[Singleton]
 public sealed class FormQueries(
     FormReports reports,
     FigureLockStore locks,

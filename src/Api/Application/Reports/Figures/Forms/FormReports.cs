@@ -9,6 +9,7 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Reports.Figures.Forms;
 
 /// <summary>Collects the sources of a period's forms: the register, locked numbers and typed numbers.</summary>
+[Singleton]
 public sealed class FormReports(
     FigureEntryStore entries,
     MemberBookCache members,

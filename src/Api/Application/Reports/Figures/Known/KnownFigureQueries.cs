@@ -14,6 +14,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Reports.Figures.Known;
 
 /// <summary>Gives the <see cref="KnownFigure"/>s of an organisation and its units, as the report forms and the dashboard count them.</summary>
+[Singleton]
 public sealed class KnownFigureQueries(
     FormReports forms,
     MemberBookCache members,

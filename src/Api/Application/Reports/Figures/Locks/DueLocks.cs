@@ -20,6 +20,7 @@ public sealed record DueLockView(
 );
 
 /// <summary>Finds the report that the viewer still has to lock, if one is due.</summary>
+[Singleton]
 public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
 {
     private const string HalfYearRule = "figures.lock",

@@ -17,6 +17,7 @@ namespace Procedures.Api.Application.Reports.Figures.Locks;
 /// Locks the figures of a period, and reopens them unless an organisation above has locked that period. The acts run one at a time across
 /// all hosts, and each is written to the audit log.
 /// </summary>
+[Singleton]
 public sealed class LockCommands(
     IDatabase database,
     ReferenceDataCache referenceData,

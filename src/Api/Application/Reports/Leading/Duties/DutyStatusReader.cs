@@ -23,6 +23,7 @@ internal sealed record DutyStatus(ProcedureUse Use, LapsedDuties Lapses)
 internal sealed record UnlaunchedDuty(Definition Procedure, Period Year, string? Role, DateOnly? Since);
 
 /// <summary>Finds missed duties. A duty is a recurring procedure, such as a quarterly meeting or a yearly campaign.</summary>
+[Singleton]
 public sealed class DutyStatusReader(
     DutyStore store,
     NearLimitStore limits,

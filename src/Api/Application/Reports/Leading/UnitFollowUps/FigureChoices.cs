@@ -10,6 +10,7 @@ using Procedures.Records;
 namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
 /// <summary>Lists the figures to follow up. Sanctions and restricted records never go into an email.</summary>
+[Singleton]
 public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)
 {
     /// <summary>The figure that was asked for, then the unit's problems, then its other figures.</summary>

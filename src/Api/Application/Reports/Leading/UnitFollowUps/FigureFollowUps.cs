@@ -9,6 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
 /// <summary>A leader follows up figures of a unit with one of its leaders. No work needs to be late.</summary>
+[Singleton]
 public sealed class FigureFollowUps(
     SituationQueries situations,
     FigureChoices choices,
