@@ -100,23 +100,4 @@ public sealed record ReminderSchedule(string Id, ImmutableArray<ScheduledReminde
         DateOnly In(DateOnly month) =>
             new(month.Year, month.Month, Math.Min(ofMonth, DateTime.DaysInMonth(month.Year, month.Month)));
     }
-
-    /// <summary>Returns the days up to <paramref name="until"/> on which repeating rungs are sent again after their first time.</summary>
-    public IEnumerable<(DateOnly On, ScheduledReminder Rung)> Repeats(
-        DateOnly due,
-        DateOnly until,
-        WorkingCalendar calendar
-    )
-    {
-        foreach (var (first, scheduled) in Reminders(due, calendar))
-        {
-            if (scheduled.Again is not { } again)
-                continue;
-            for (var day = Next(first); day <= until; day = Next(day))
-                yield return (day, scheduled);
-
-            DateOnly Next(DateOnly after) =>
-                calendar.FirstWorkingDayOnOrAfter(DeadlineArithmetic.Due(after, again.Every, calendar));
-        }
-    }
 }

@@ -67,7 +67,7 @@ internal static class DeadlineReader
     {
         var name = source.Text;
         foreach (var known in Enum.GetValues<DeadlineUnit>())
-            if (JsonNamingPolicy.KebabCaseLower.ConvertName(known.ToString()) == name)
+            if (known.ToId() == name)
                 return known;
         source.Error(
             "Chọn đơn vị: ngày làm việc, ngày, tháng hoặc năm.",

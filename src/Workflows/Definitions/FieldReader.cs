@@ -77,10 +77,8 @@ internal static class FieldReader
             OptionsFrom = source["optionsFrom"].Text,
             Min = source["min"].Number,
             Max = source["max"].Number,
-            Whole = source["whole"].Flag || type == FieldType.Money,
-            HasTotal = source["total"].IsNothing
-                ? type == FieldType.Money
-                : source["total"].Flag && type is FieldType.Number or FieldType.Money,
+            Whole = source["whole"].Flag || type.Kind.IsMoney,
+            HasTotal = source["total"].IsNothing ? type.Kind.IsMoney : source["total"].Flag && type.Kind.IsNumeric,
             TotalEquals = source["totalEquals"].Term,
             MinItems = source["minItems"].Whole,
             MaxItems = source["maxItems"].Whole,

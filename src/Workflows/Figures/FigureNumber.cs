@@ -50,9 +50,6 @@ public readonly record struct FigureNumber(
     public static FigureNumber Sum(IEnumerable<FigureNumber> parts) =>
         parts.Aggregate(Unknown, (sum, part) => new((sum.N ?? 0) + part.N, (sum.Of ?? 0) + part.Of));
 
-    /// <summary>Whether it is more than so many per cent: 4.103 of 4.558 is more than 90 %, 4.102 is not.</summary>
-    public bool IsAbove(int percent) => N is { } part && Of is { } whole and > 0 && part * 100 > whole * (long)percent;
-
     /// <summary>By how much it has changed since another; null where one of them is not known.</summary>
     public long? Since(FigureNumber before) => N - before.N;
 
@@ -69,9 +66,6 @@ public readonly record struct FigureNumber(
     /// <summary>
     /// Returns the growth since another number, truncated: "+70,01 %", "−50,00 %". Null if the other number is zero or either is unknown.
     /// </summary>
-    public string? GrowthSince(FigureNumber before) => GrowthSince(before, Language.Vietnamese);
-
-    /// <summary>The growth in the given language.</summary>
     public string? GrowthSince(FigureNumber before, Language language) =>
         N is { } now && before.N is { } then and > 0
             ? $"{(now < then ? "−" : "+")}{Procedures.Percent.FormatInFull(Math.Abs(now - then), then, language)}"

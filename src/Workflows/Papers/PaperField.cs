@@ -81,7 +81,11 @@ internal static class CommonFields
         new("case.between", new("Các cấp ủy giữa tổ chức này và nơi ban hành", "Intermediate committees"), Case),
         new("case.decider", new("Cấp có thẩm quyền quyết định", "Deciding body"), Case),
         new("case.aboveDecider", new("Cấp ủy cấp trên của cấp quyết định", "Committee above the deciding body"), Case),
-        PaperField.CreateFlag("case.hasCommittee", new("tổ chức của hồ sơ có cấp ủy", "the organisation has a committee"), Case),
+        PaperField.CreateFlag(
+            "case.hasCommittee",
+            new("tổ chức của hồ sơ có cấp ủy", "the organisation has a committee"),
+            Case
+        ),
         new("case.period", new("Kỳ của hồ sơ (năm, quý, tháng)", "Case period"), Case),
         new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
         new("case.lastDecision", new("Số, ngày của quyết định gần nhất", "Number and date of the last decision"), Case),

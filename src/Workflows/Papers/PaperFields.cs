@@ -82,9 +82,13 @@ public sealed class PaperFields
                 .SelectMany(interrupt =>
                     ListForForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))
                 ),
-            .. steps.Select(step => PaperField.CreateFlag($"from.{step.Id}", new($"hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"the case came from “{step.Label.En}”"),
-                ownStepGroup
-            )),
+            .. steps.Select(step =>
+                PaperField.CreateFlag(
+                    $"from.{step.Id}",
+                    new($"hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"the case came from “{step.Label.En}”"),
+                    ownStepGroup
+                )
+            ),
         ];
     }
 
@@ -137,7 +141,7 @@ public sealed class PaperFields
                 return ListForScores(path, field, group);
             case FieldType.Repeat:
                 return ListForRepeat(path, field, group);
-            case FieldType.Money:
+            case { Kind.IsMoney: true }:
                 return ListForMoney(path, field.Label, group);
             case FieldType.YesNo:
                 return [new(path, field.Label, group), FlagField($"{path}-yes", field.Label, new("có", "yes"), group)];
@@ -265,7 +269,9 @@ public sealed class PaperFields
         new($"{field.Vi}: {MidSentence(part.Vi)}", $"{field.En}: {MidSentence(part.En)}");
 
     private static PaperField FlagField(string path, Text what, Text answer, Text group) =>
-        PaperField.CreateFlag(path, new($"{MidSentence(what.Vi)} là “{answer.Vi}”", $"{MidSentence(what.En)} is “{answer.En}”"),
+        PaperField.CreateFlag(
+            path,
+            new($"{MidSentence(what.Vi)} là “{answer.Vi}”", $"{MidSentence(what.En)} is “{answer.En}”"),
             group
         );
 

@@ -3,19 +3,18 @@ using Procedures.Running;
 namespace Procedures.Papers;
 
 /// <summary>One line of a book: a number and its state.</summary>
-/// <param name="State">one of <see cref="PaperStates"/></param>
 /// <param name="Of">the description of the paper; null if only people with access may know the paper and its date</param>
 public sealed record BookedNumber(
     string Number,
     int Serial,
-    string State,
+    PaperState State,
     DateOnly Date,
     Text? Of,
     DateOnly? HeldUntil = null
 )
 {
     /// <summary>True if the number belongs to a paper that was written on the line's date.</summary>
-    internal bool IsDated => State is PaperStates.Issued or PaperStates.Outside or PaperStates.Lapsed;
+    internal bool IsDated => State is PaperState.Issued or PaperState.Outside or PaperState.Lapsed;
 }
 
 /// <summary>
@@ -53,7 +52,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public ImmutableArray<NumberRange> Gaps(DateOnly today)
     {
         var known = ordered
-            .Where(booked => booked.State != PaperStates.Held || booked.HeldUntil >= today)
+            .Where(booked => booked.State != PaperState.Held || booked.HeldUntil >= today)
             .Select(booked => booked.Serial)
             .ToHashSet();
         return NumberRange.List(Enumerable.Range(before + 1, Last - before).Where(serial => !known.Contains(serial)));
@@ -68,7 +67,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <summary>Checks whether the numbers may be recorded with this state. Returns null if they may. A held number may be recorded too.</summary>
     /// <param name="state">outside, cancelled or unused</param>
     /// <param name="isSure">true if the user has confirmed a number that is far ahead</param>
-    public Refusal? Notes(ImmutableArray<BookNumber> wanted, string state, bool isSure)
+    public Refusal? Notes(ImmutableArray<BookNumber> wanted, PaperState state, bool isSure)
     {
         if (Shut is { } refusal)
             return refusal;
@@ -79,14 +78,14 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             );
         foreach (var number in wanted)
         {
-            if (Find(number) is { } existing && existing.State != PaperStates.Held)
+            if (Find(number) is { } existing && existing.State != PaperState.Held)
                 return RefuseAsTaken(existing);
             if (number.Serial <= before)
                 return Invalid(
                     $"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.",
                     $"Numbers up to {before:00} were registered before this system was introduced."
                 );
-            if (state == PaperStates.Unused && number.Serial > Last)
+            if (state == PaperState.Unused && number.Serial > Last)
                 return Invalid(
                     $"Chưa đến số {number.Serial:00}: số tiếp theo là {Next:00}.",
                     $"Number {number.Serial:00} has not been reached yet. The next number is {Next:00}."
@@ -139,7 +138,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                     + "close the register."
             );
         return
-            ordered.Where(booked => booked.State == PaperStates.Held).Select(booked => booked.Serial).ToArray()
+            ordered.Where(booked => booked.State == PaperState.Held).Select(booked => booked.Serial).ToArray()
                 is { Length: > 0 } held
             ? new Refusal(
                 "book-has-gaps",
@@ -161,8 +160,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         foreach (
             var (state, stateVi, stateEn) in new[]
             {
-                (PaperStates.Cancelled, "hủy", "cancelled"),
-                (PaperStates.Unused, "không dùng", "not used"),
+                (PaperState.Cancelled, "hủy", "cancelled"),
+                (PaperState.Unused, "không dùng", "not used"),
             }
         )
             if (
@@ -206,7 +205,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                     $"Số {number} đã cấp cho văn bản khác.",
                     $"Number {number} is already assigned to another paper."
                 ),
-                { State: PaperStates.Cancelled or PaperStates.Unused } => new(
+                { State: PaperState.Cancelled or PaperState.Unused } => new(
                     $"Số {number} đã ghi là {PaperStates.NameOf(existing.State).Vi.ToLowerInvariant()}.",
                     $"Number {number} is already recorded as {PaperStates.NameOf(existing.State).En.ToLowerInvariant()}."
                 ),

@@ -11,37 +11,37 @@ public enum NumberStanding
 }
 
 /// <summary>The states of a number in a register of papers.</summary>
-public static class PaperStates
+public enum PaperState
 {
     /// <summary>A case has issued the paper.</summary>
-    public const string Issued = "issued";
+    Issued,
 
     /// <summary>Issued outside this program, and then recorded here.</summary>
-    public const string Outside = "outside";
+    Outside,
 
     /// <summary>Reserved for a future paper.</summary>
-    public const string Held = "held";
+    Held,
 
     /// <summary>Given, and taken back before the paper went out. Never given again.</summary>
-    public const string Cancelled = "cancelled";
-
-    /// <summary>Never given to a paper.</summary>
-    public const string Unused = "unused";
+    Cancelled,
 
     /// <summary>The paper is no longer valid.</summary>
-    public const string Lapsed = "lapsed";
+    Lapsed,
 
-    public static IReadOnlyList<string> All { get; } = [Issued, Outside, Held, Cancelled, Lapsed, Unused];
+    /// <summary>Never given to a paper.</summary>
+    Unused,
+}
 
-    public static Text NameOf(string state) =>
+public static class PaperStates
+{
+    public static Text NameOf(PaperState state) =>
         state switch
         {
-            Issued => new("Đã cấp", "Issued"),
-            Outside => new("Ngoài hệ thống", "Outside the system"),
-            Held => new("Giữ chỗ", "Reserved"),
-            Cancelled => new("Đã hủy", "Cancelled"),
-            Unused => new("Không dùng", "Not used"),
-            Lapsed => new("Hết hiệu lực", "No longer valid"),
-            _ => new(state),
+            PaperState.Issued => new("Đã cấp", "Issued"),
+            PaperState.Outside => new("Ngoài hệ thống", "Outside the system"),
+            PaperState.Held => new("Giữ chỗ", "Reserved"),
+            PaperState.Cancelled => new("Đã hủy", "Cancelled"),
+            PaperState.Unused => new("Không dùng", "Not used"),
+            PaperState.Lapsed => new("Hết hiệu lực", "No longer valid"),
         };
 }

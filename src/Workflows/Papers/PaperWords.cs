@@ -204,7 +204,7 @@ public static class PaperWords
     private static bool IsSuffixedPath(Field field, string path) =>
         (RuleChoices.RuleOf(field.OptionsFrom) is not null && path.StartsWith($"{field.Id}-", StringComparison.Ordinal))
         || (field.Type == FieldType.YesNo && path == $"{field.Id}-yes")
-        || (field.Type == FieldType.Money && path == field.Id + InWords)
+        || (field.Type.Kind.IsMoney && path == field.Id + InWords)
         || (field.Type == FieldType.Repeat && path == field.Id + AsTable)
         || field.Fields.Any(column => IsTotalPath(field, column, path))
         || (field.Type == FieldType.Organisation && path == field.Id + Committee)
@@ -218,7 +218,7 @@ public static class PaperWords
     private static bool IsTotalPath(Field table, Field column, string path)
     {
         var total = TotalOf(table.Id, column);
-        return column.HasTotal && (path == total || (column.Type == FieldType.Money && path == total + InWords));
+        return column.HasTotal && (path == total || (column.Type.Kind.IsMoney && path == total + InWords));
     }
 
     private static (string Head, string Tail) SplitHead(string path) =>

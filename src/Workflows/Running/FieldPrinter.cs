@@ -44,7 +44,7 @@ internal sealed class FieldPrinter(Run run, IValues values, Field printed, bool 
             value.IsList && printed.Type is not (FieldType.Repeat or FieldType.MultiChoice or FieldType.File);
         if (isWholeColumn)
             return string.Join(", ", value.Items.Select(Print));
-        return FieldKind.Get(printed.Type).Print(printed, JsonSerializer.SerializeToElement(value.ToJson()), this);
+        return printed.Type.Kind.Print(printed, JsonSerializer.SerializeToElement(value.ToJson()), this);
     }
 
     private string Say(Text text) => english ? text.En : text.Vi;

@@ -183,7 +183,7 @@ public sealed partial class ScenarioRun
             compare.Same(
                 new(["state"], "the status", "Trạng thái hồ sơ") { NameOf = ScenarioNames.State },
                 state,
-                JsonNamingPolicy.KebabCaseLower.ConvertName(Current.State.Status.ToString())
+                Current.State.Status.ToId()
             );
         if (expected.Result is { } result)
             compare.Same(

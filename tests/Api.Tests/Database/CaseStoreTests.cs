@@ -1079,8 +1079,6 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             .ShouldNotBeNull()
             .Version.ShouldBe(first + 1);
         (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, first)).ShouldBeNull();
-        (await drafts.SavedAtAsync(person, [(@case.Id, item), (@case.Id, item + 1)])).Keys.ShouldBe([(@case.Id, item)]);
-        (await drafts.SavedAtAsync(new PersonId(person.Value + 1), [(@case.Id, item)])).ShouldBeEmpty();
         await store.CompleteAsync(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
         (await drafts.FindAsync(@case.Id, item, person)).ShouldBeNull();
     }

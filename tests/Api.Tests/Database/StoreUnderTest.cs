@@ -66,7 +66,9 @@ public abstract class StoreUnderTest : IAsyncLifetime
         settings["Clock:Start"] = "2026-01-05T08:00";
         settings["Workflows"] = Repository.Workflows;
         var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();
-        return new ServiceCollection().AddStorage(configuration).AddApplicationServices(configuration)
+        return new ServiceCollection()
+            .AddStorage(configuration)
+            .AddApplicationServices(configuration)
             .AddTestServices(settings)
             .BuildServiceProvider();
     }

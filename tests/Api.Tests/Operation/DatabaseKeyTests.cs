@@ -204,7 +204,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
             new(@case, 1),
             new(host.Cell),
             account.Person,
-            SigningStates.Waiting,
+            ApprovalState.Waiting,
             draft
         );
         await host.Get<IDatabase>().WriteAsync([host.Get<SigningStore>().Adding(request)]);

@@ -28,21 +28,6 @@ public sealed class ReminderScheduleTests
         new ReminderSchedule("", [onTheTenth]).Reminders(Day(due), Calendar).Single().On.ShouldBe(Day(expected));
     }
 
-    [Fact]
-    public void An_overdue_reminder_repeats_every_five_working_days() =>
-        Of("ladder.statutory")
-            .Repeats(Day("03-04-2026"), until: Day("30-04-2026"), Calendar)
-            .Select(again => again.On)
-            .ShouldBe([Day("13-04-2026"), Day("20-04-2026"), Day("28-04-2026")]); // Monday 27 April is off
-
-    [Fact]
-    public void The_internal_schedule_reminds_the_assignee_first_and_notifies_the_head_when_overdue()
-    {
-        var reminders = Of("ladder.internal").Reminders(Day("13-02-2026"), Calendar).ToList();
-        reminders.Select(reminder => reminder.On).ShouldBe([Day("11-02-2026"), Day("13-02-2026"), Day("24-02-2026")]);
-        reminders[^1].Rung.To.ShouldBe(["handler", "head"]);
-    }
-
     [Theory]
     [InlineData("05-01-2026", "06-01-2026", "26-01-2026")] // 25 January is a Sunday
     [InlineData("12-02-2026", "13-02-2026", "25-02-2026")]

@@ -20,14 +20,6 @@ public sealed class SourceFiguresTests
         new FigureNumber(part, whole).Percent.ShouldBe(printed);
 
     [Fact]
-    public void A_comparison_looks_at_the_fraction_and_not_at_what_is_printed()
-    {
-        new FigureNumber(4_103, 4_558).IsAbove(90).ShouldBeTrue();
-        new FigureNumber(4_102, 4_558).IsAbove(90).ShouldBeFalse();
-        new FigureNumber(9, 10).IsAbove(90).ShouldBeFalse("it is just that, and not more");
-    }
-
-    [Fact]
     public void A_register_of_the_same_size_reproduces_the_published_figures()
     {
         var register = ReportedProvince.Register();
@@ -66,14 +58,14 @@ public sealed class SourceFiguresTests
         (
             lines[1].Now.Words.Vi,
             lines[1].Now.ChangeSince(lines[1].Before)!.Vi,
-            lines[1].Now.GrowthSince(lines[1].Before)
+            lines[1].Now.GrowthSince(lines[1].Before, Language.Vietnamese)
         ).ShouldBe(("32", "giảm 32", "−50,00 %"));
     }
 
     // the report gives only the growth, and this is the only whole base that produces it
     [Fact]
     public void Growth_since_the_base_year_is_cut_off_as_well() =>
-        new FigureNumber(29_738).GrowthSince(new(17_491)).ShouldBe("+70,01 %");
+        new FigureNumber(29_738).GrowthSince(new(17_491), Language.Vietnamese).ShouldBe("+70,01 %");
 
     [Fact]
     public void Unknown_a_share_of_zero_and_zero_are_printed_differently()

@@ -10,10 +10,10 @@ public class PaperLedgerTests
     [Fact]
     public void A_gap_stays_until_it_is_explained_and_a_cancelled_number_is_never_reused()
     {
-        var book = Of(before: 27, (28, PaperStates.Issued), (30, PaperStates.Outside));
+        var book = Of(before: 27, (28, PaperState.Issued), (30, PaperState.Outside));
         book.Next.ShouldBe(31);
         Gaps(book).ShouldBe("29");
-        book = Of(before: 27, (28, PaperStates.Cancelled), (29, PaperStates.Unused), (30, PaperStates.Outside));
+        book = Of(before: 27, (28, PaperState.Cancelled), (29, PaperState.Unused), (30, PaperState.Outside));
         (book.Next, Gaps(book)).ShouldBe((31, ""));
         new PaperLedger(Book, 0, null, []).Next.ShouldBe(1);
     }
@@ -24,10 +24,10 @@ public class PaperLedgerTests
         Gaps(
                 Of(
                     before: 12,
-                    (13, PaperStates.Issued),
-                    (15, PaperStates.Issued),
-                    (18, PaperStates.Outside),
-                    (22, PaperStates.Issued)
+                    (13, PaperState.Issued),
+                    (15, PaperState.Issued),
+                    (18, PaperState.Outside),
+                    (22, PaperState.Issued)
                 )
             )
             .ShouldBe("14, 16–17, 19–21");
@@ -45,8 +45,8 @@ public class PaperLedgerTests
     {
         var book = Of(
             before: 27,
-            Booked(28, PaperStates.Issued, "quyết định kết nạp đảng viên: Trần Thị Mẫu"),
-            Booked(29, PaperStates.Issued, null)
+            Booked(28, PaperState.Issued, "quyết định kết nạp đảng viên: Trần Thị Mẫu"),
+            Booked(29, PaperState.Issued, null)
         );
         Refuses(book, "28")
             .ShouldBe("Số 28-QĐ/ĐU đã cấp cho quyết định kết nạp đảng viên: Trần Thị Mẫu ngày 17/12/2026.");
@@ -61,7 +61,7 @@ public class PaperLedgerTests
     [Fact]
     public void A_book_can_start_after_the_numbers_issued_on_paper()
     {
-        var book = Of(before: 0, (28, PaperStates.Issued));
+        var book = Of(before: 0, (28, PaperState.Issued));
         Gaps(book).ShouldBe("01–27");
         book.BeginsAfter(27).ShouldBeNull();
         book.BeginsAfter(28).ShouldNotBeNull();
@@ -70,14 +70,14 @@ public class PaperLedgerTests
     [Fact]
     public void A_book_closes_only_without_gaps_and_after_the_next_one_opens()
     {
-        Of(before: 0, (1, PaperStates.Issued)).Closes(Today, isOpen: true)!.Code.ShouldBe("book-in-use");
-        Of(before: 0, (1, PaperStates.Issued), (3, PaperStates.Issued))
+        Of(before: 0, (1, PaperState.Issued)).Closes(Today, isOpen: true)!.Code.ShouldBe("book-in-use");
+        Of(before: 0, (1, PaperState.Issued), (3, PaperState.Issued))
             .Closes(Today, isOpen: false)!
             .Sentence.Vi.ShouldBe("Còn số chưa rõ: 02. Đề nghị ghi rõ từng số rồi khóa sổ.");
         Of(before: 0, Held(1, Today)).Closes(Today, isOpen: false)!.Sentence.Vi.ShouldBe("Còn số đang giữ chỗ: 01.");
-        Of(before: 0, (1, PaperStates.Issued)).Closes(Today, isOpen: false).ShouldBeNull();
+        Of(before: 0, (1, PaperState.Issued)).Closes(Today, isOpen: false).ShouldBeNull();
         new PaperLedger(Book, 0, Today, [])
-            .Notes([new(1)], PaperStates.Outside, isSure: false)!
+            .Notes([new(1)], PaperState.Outside, isSure: false)!
             .Sentence.Vi.ShouldBe("Sổ này đã khóa ngày 17/12/2026, không ghi thêm được.");
     }
 
@@ -86,7 +86,7 @@ public class PaperLedgerTests
     {
         var numbers = Enumerable
             .Range(1, 37)
-            .Select(serial => Booked(serial, serial is 14 or 19 ? PaperStates.Cancelled : PaperStates.Issued));
+            .Select(serial => Booked(serial, serial is 14 or 19 ? PaperState.Cancelled : PaperState.Issued));
         new PaperLedger(Book, 0, null, [.. numbers])
             .InAll()
             .Vi.ShouldBe("Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19.");
@@ -100,11 +100,11 @@ public class PaperLedgerTests
             27,
             null,
             [
-                Booked(28, PaperStates.Issued) with
+                Booked(28, PaperState.Issued) with
                 {
                     Date = new(2026, 3, 15),
                 },
-                Booked(29, PaperStates.Outside) with
+                Booked(29, PaperState.Outside) with
                 {
                     Date = new(2026, 3, 12),
                 },
@@ -132,18 +132,18 @@ public class PaperLedgerTests
     private static string Gaps(PaperLedger book) => NumberRange.Written(book.Gaps(Today));
 
     private static string Refuses(PaperLedger book, string typed) =>
-        book.Notes(BookNumber.Read(typed, Book.Series), PaperStates.Outside, isSure: false)?.Sentence.Vi ?? "";
+        book.Notes(BookNumber.Read(typed, Book.Series), PaperState.Outside, isSure: false)?.Sentence.Vi ?? "";
 
-    private static PaperLedger Of(int before, params (int Serial, string State)[] numbers) =>
+    private static PaperLedger Of(int before, params (int Serial, PaperState State)[] numbers) =>
         Of(before, [.. numbers.Select(number => Booked(number.Serial, number.State))]);
 
     private static PaperLedger Of(int before, params BookedNumber[] numbers) => new(Book, before, null, [.. numbers]);
 
-    private static BookedNumber Booked(int serial, string state, string? of = "quyết định") =>
+    private static BookedNumber Booked(int serial, PaperState state, string? of = "quyết định") =>
         new(PaperNumbers.Written(serial, Book.Series), serial, state, Today, of is null ? null : new(of));
 
     private static BookedNumber Held(int serial, DateOnly until) =>
-        Booked(serial, PaperStates.Held) with
+        Booked(serial, PaperState.Held) with
         {
             HeldUntil = until,
         };

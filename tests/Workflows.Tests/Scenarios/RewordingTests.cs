@@ -61,7 +61,12 @@ public sealed partial class RewordingTests
     private static ScenarioCase WithoutExpectedWords(ScenarioCase variant)
     {
         var anyRefusal = new ScenarioExpectation { Refused = JsonSerializer.SerializeToElement(true) };
-        var steps = variant.Steps.Select(step => step with { Expect = step.Expect?.Refused is null ? null : anyRefusal });
+        var steps = variant.Steps.Select(step =>
+            step with
+            {
+                Expect = step.Expect?.Refused is null ? null : anyRefusal,
+            }
+        );
         return variant with { Steps = [.. steps] };
     }
 

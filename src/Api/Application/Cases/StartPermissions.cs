@@ -64,9 +64,6 @@ public static class StartPermissions
         return first.Length < 2 ? first : first.Concat(organisations.Skip(2));
     }
 
-    public static bool MayStart(Definition definition, ViewContext context) =>
-        OrganisationsFor(definition, context).Any();
-
     private static IEnumerable<OrganisationId> Find(Definition definition, ViewContext context, OrganisationId? only)
     {
         var directory = context.Organisations;

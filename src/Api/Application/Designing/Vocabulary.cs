@@ -135,10 +135,7 @@ public sealed record Vocabulary(
                 .. rules.OfficeKinds(today).Select(kind => RecordView(kind.Rule.AsKind(kind.Id), kind.Rule)),
             ],
             SystemPaths.With(catalogue.Roles),
-            [
-                .. Enum.GetValues<FieldType>()
-                    .Select(type => new WordView(FieldKind.IdOf(type), FieldKind.Get(type).Name)),
-            ],
+            [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldKind.IdOf(type), type.Kind.Name))],
             Comparisons,
             [.. templates],
             today

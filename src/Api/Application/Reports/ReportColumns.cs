@@ -156,7 +156,7 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
         return new(path, isAmbiguous ? $"{context.Say(label)} ({stepName})" : context.Say(label), type)
         {
             Step = stepName,
-            IsMoney = field.Type == FieldType.Money,
+            IsMoney = field.Type.Kind.IsMoney,
             IsYear = isYear,
             HasSum = type == ReportType.Number && !isYear,
             Read = @case => CellOf(@case, sharedPath, type),

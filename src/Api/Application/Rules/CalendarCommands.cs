@@ -116,10 +116,6 @@ public sealed class CalendarCommands(
     public CalendarRow? RowOf(int? organisation, DateOnly day) =>
         CalendarOf(UnitOf(organisation), referenceData.Current).RowOf(day);
 
-    /// <summary>Names the organisation whose calendar it is, or the whole province.</summary>
-    public string NameOf(int? organisation, Language language) =>
-        LabelOf(UnitOf(organisation), referenceData.Current).In(language);
-
     private WorkingCalendar CalendarOf(OrganisationId? unit, ReferenceData current) =>
         unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
 

@@ -27,6 +27,10 @@ public static class QueryValues
         return value;
     }
 
+    public static T? OneOf<T>(string name, string? value)
+        where T : struct, Enum =>
+        EnumIds.ParseOrNull<T>(OneOf(name, value, Enum.GetValues<T>().Select(member => member.ToId())));
+
     public static int Year(int? year, DateOnly today)
     {
         if (year is < FirstYear or > LastYear)

@@ -69,7 +69,7 @@ internal sealed class DemoEvents(
         var request = new FollowUpRequest(
             new(DemoProvince.DelegatedCell),
             [assignee.Person],
-            FollowUpReplyKinds.NewDay,
+            FollowUpReply.NewDay,
             FollowUpMessage
         );
         actor.LogIfRefused((await followUps.FollowUpAsync(leader, request)).Refusal, "The follow-up");

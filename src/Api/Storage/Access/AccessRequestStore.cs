@@ -23,15 +23,18 @@ public sealed record AccessChange(
     public string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);
 }
 
+public enum AccessRequestState
+{
+    Waiting,
+    Approved,
+    Declined,
+    Withdrawn,
+}
+
 /// <summary>An act that waits, or has waited, for a second person.</summary>
 public sealed record AccessRequest(int Number, Instant At, PersonId By, string ByName, AccessChange Change)
 {
-    public const string Waiting = "waiting";
-    public const string Approved = "approved";
-    public const string Declined = "declined";
-    public const string Withdrawn = "withdrawn";
-
-    public string State { get; init; } = Waiting;
+    public AccessRequestState State { get; init; } = AccessRequestState.Waiting;
     public Instant? AnsweredAt { get; init; }
     public string? AnsweredByName { get; init; }
     public string? Reason { get; init; }
@@ -114,7 +117,7 @@ public sealed class AccessRequestStore(IDatabase database)
             JsonSerializer.Deserialize<AccessChange>(row.Text(4), CaseJson.Options)!
         )
         {
-            State = row.Text(5),
+            State = row.Enum<AccessRequestState>(5),
             AnsweredAt = row.InstantOrNull(6),
             AnsweredByName = row.TextOrNull(7),
             Reason = row.TextOrNull(8),

@@ -27,22 +27,7 @@ public sealed record DeadlineFilter(
     public bool IsNear { get; init; }
 }
 
-public sealed record DeadlineListRow(
-    CaseId Case,
-    string Number,
-    string Procedure,
-    string DefinitionVersion,
-    string SubjectName,
-    OrganisationId Organisation,
-    int Deadline,
-    string Of,
-    bool IsSpan,
-    bool Statutory,
-    DateOnly Due,
-    bool Passed,
-    bool Resting,
-    int? WorkItem
-);
+public sealed record DeadlineListRow(CaseId Case, string Procedure, int Deadline, string Of, DateOnly Due);
 
 public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, string? Next);
 
@@ -123,26 +108,16 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             );
         }
         var size = Cursor.Size(filter.Size);
-        var cipher = db.Cipher;
         var page = await rows.OrderBy(row => row.deadline.Due)
             .ThenBy(row => row.deadline.CaseId)
             .ThenBy(row => row.deadline.Deadline)
             .Take(size + 1)
             .Select(row => new DeadlineListRow(
                 row.@case.Id,
-                row.@case.Number,
                 row.@case.Procedure,
-                row.@case.DefinitionVersion,
-                cipher.Decrypt(row.@case.SubjectName),
-                row.@case.Organisation,
                 row.deadline.Deadline,
                 row.deadline.Of,
-                row.deadline.IsSpan,
-                row.deadline.Statutory,
-                row.deadline.Due,
-                row.deadline.Passed,
-                row.deadline.Resting,
-                row.deadline.WorkItem
+                row.deadline.Due
             ))
             .ToListAsync(cancel);
         return new(

@@ -33,6 +33,12 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 
     public string? TextOrNull(int column) => reader.IsDBNull(column) ? null : reader.GetString(column);
 
+    public T Enum<T>(int column)
+        where T : struct, Enum => EnumIds.Parse<T>(Text(column));
+
+    public T? EnumOrNull<T>(int column)
+        where T : struct, Enum => reader.IsDBNull(column) ? null : Enum<T>(column);
+
     public byte[]? BytesOrNull(int column) => reader.IsDBNull(column) ? null : Bytes(column);
 
     public byte[] Bytes(int column) => reader.GetFieldValue<byte[]>(column);

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Running;
 
 namespace Procedures.Api.Storage.Database;
 
@@ -128,7 +126,7 @@ public sealed class Call
                 : text,
             PersonId or OrganisationId or Confidentiality or KnownPart => (int)Number(value),
             Instant => Number(value),
-            CaseStatus status => CaseStatusNames.NameOf(status),
+            Enum member => member.ToId(),
             _ => value,
         };
 

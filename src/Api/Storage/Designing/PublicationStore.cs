@@ -161,7 +161,7 @@ public sealed class PublicationStore(IDatabase database)
     )
     {
         var rows = new List<(CaseId Id, string Version, Confidentiality Class)>();
-        Query Of(CaseStatus status) => new(ReadOpen.With(procedure, CaseStatusNames.NameOf(status)), row =>
+        Query Of(CaseStatus status) => new(ReadOpen.With(procedure, status), row =>
             {
                 if (row.Text(1) != notOn)
                     rows.Add((row.Case(0), row.Text(1), (Confidentiality)row.Int(2)));

@@ -23,7 +23,7 @@ public sealed class PaperBookStore(IDatabase database)
         $"""
         select c.definition_version, p.step, max(p.paper_date) from papers p left join {CaseRows.ForAnybody} c on c.id = p.case_id
         where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int
-          and (p.state is null or p.state = '{PaperStates.Outside}')
+          and (p.state is null or p.state = '{PaperState.Outside.ToId()}')
           and (p.case_id is null or c.id is not null)
         group by c.definition_version, p.step
         """

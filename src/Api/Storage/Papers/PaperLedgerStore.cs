@@ -76,7 +76,7 @@ public static class PaperLedgerStore
                     new(
                         row.Text(0),
                         row.Int(1),
-                        StateOf(row.TextOrNull(2), row.Flag(4), row.TextOrNull(8)),
+                        StateOf(row.EnumOrNull<PaperState>(2), row.Flag(4), row.TextOrNull(8)),
                         row.Day(3),
                         isReadable ? new(WordsOf(row.TextOrNull(6), row.TextOrNull(7))) : null,
                         row.DayOrNull(5)
@@ -95,7 +95,7 @@ public static class PaperLedgerStore
             Book = book.Begins,
             Number = row.Text(0),
             Serial = row.Int(1),
-            State = row.TextOrNull(2),
+            State = row.EnumOrNull<PaperState>(2),
             PaperDate = row.Day(3),
             Lapsed = row.Flag(4),
             CaseId = row.CaseOrNull(5),
@@ -129,12 +129,12 @@ public static class PaperLedgerStore
 
     /// <summary>Returns the state of a number as readers of the register see it.</summary>
     /// <param name="state">as the office wrote it; null: a case has issued it</param>
-    public static string StateOf(string? state, bool lapsed, string? revokedBy) =>
+    public static PaperState StateOf(PaperState? state, bool lapsed, string? revokedBy) =>
         state switch
         {
-            null or PaperStates.Outside when lapsed || revokedBy is not null => PaperStates.Lapsed,
-            null => PaperStates.Issued,
-            _ => state,
+            null or PaperState.Outside when lapsed || revokedBy is not null => PaperState.Lapsed,
+            null => PaperState.Issued,
+            _ => state.Value,
         };
 
     /// <summary>Describes a paper by its kind and topic, such as "quyết định kết nạp đảng viên".</summary>

@@ -12,10 +12,9 @@ using Procedures.Papers;
 namespace Procedures.Api.Storage.Papers;
 
 /// <summary>What a reader of a book looks for.</summary>
-/// <param name="State">one of <see cref="PaperStates"/></param>
 /// <param name="First">papers of this day and later</param>
 public sealed record PaperFilter(
-    string? State = null,
+    PaperState? State = null,
     string? Query = null,
     DateOnly? First = null,
     DateOnly? Last = null
@@ -189,10 +188,10 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         rows = filter.State switch
         {
             null => rows,
-            PaperStates.Issued => rows.Where(row => row.State == null && !row.Lapsed && row.RevokedBy == null),
-            PaperStates.Outside => rows.Where(row => row.State == PaperStates.Outside && row.RevokedBy == null),
-            PaperStates.Lapsed => rows.Where(row =>
-                (row.State == null || row.State == PaperStates.Outside) && (row.Lapsed || row.RevokedBy != null)
+            PaperState.Issued => rows.Where(row => row.State == null && !row.Lapsed && row.RevokedBy == null),
+            PaperState.Outside => rows.Where(row => row.State == PaperState.Outside && row.RevokedBy == null),
+            PaperState.Lapsed => rows.Where(row =>
+                (row.State == null || row.State == PaperState.Outside) && (row.Lapsed || row.RevokedBy != null)
             ),
             var other => rows.Where(row => row.State == other),
         };

@@ -1,5 +1,4 @@
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
-using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema;
 
@@ -18,21 +17,5 @@ internal sealed class OrganisationIdAsNumber()
 internal sealed class InstantAsMilliseconds()
     : ValueConverter<Instant, long>(instant => instant.Milliseconds, value => new Instant(value));
 
-internal sealed class StatusAsName()
-    : ValueConverter<CaseStatus, string>(status => CaseStatusNames.NameOf(status), name => CaseStatusNames.Read(name));
-
-/// <summary>The names of a case's states in columns and in the API.</summary>
-internal static class CaseStatusNames
-{
-    public static string NameOf(CaseStatus status) =>
-        status switch
-        {
-            CaseStatus.Running => "running",
-            CaseStatus.Suspended => "suspended",
-            CaseStatus.Finished => "finished",
-            CaseStatus.Withdrawn => "withdrawn",
-        };
-
-    public static CaseStatus Read(string name) =>
-        Enum.GetValues<CaseStatus>().FirstOrDefault(status => NameOf(status) == name, CaseStatus.Running);
-}
+internal sealed class EnumAsId<T>() : ValueConverter<T, string>(member => member.ToId(), id => EnumIds.Parse<T>(id))
+    where T : struct, Enum;

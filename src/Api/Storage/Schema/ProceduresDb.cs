@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database.Cryptography;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
+using Procedures.Papers;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema;
@@ -51,6 +52,7 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
                 .Where(column => column.ClrType == typeof(string))
         )
             text.SetCollation("C");
+        modelBuilder.Entity<PaperRow>().Property(row => row.State).Metadata.SetCollation("C");
         // Room on the page, so that the row of a case is rewritten in place.
         modelBuilder.Entity<CaseRow>().HasStorageParameter("fillfactor", 80);
 
@@ -71,7 +73,8 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
         configurationBuilder.Properties<PersonId>().HaveConversion<PersonIdAsNumber>();
         configurationBuilder.Properties<OrganisationId>().HaveConversion<OrganisationIdAsNumber>();
         configurationBuilder.Properties<Instant>().HaveConversion<InstantAsMilliseconds>();
-        configurationBuilder.Properties<CaseStatus>().HaveConversion<StatusAsName>();
+        configurationBuilder.Properties<CaseStatus>().HaveConversion<EnumAsId<CaseStatus>>();
+        configurationBuilder.Properties<PaperState>().HaveConversion<EnumAsId<PaperState>>();
         configurationBuilder.Properties<Confidentiality>().HaveConversion<int>();
     }
 }

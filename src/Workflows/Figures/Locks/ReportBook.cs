@@ -12,14 +12,7 @@ public sealed record ReportedFacts(
     IReadOnlyDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>> Locked,
     ILookup<OrganisationId, FigureEntry> Typed,
     IReadOnlyDictionary<OrganisationId, long> Closed
-)
-{
-    public static readonly ReportedFacts Nothing = new(
-        FrozenDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>>.Empty,
-        Array.Empty<FigureEntry>().ToLookup(_ => default(OrganisationId)),
-        FrozenDictionary<OrganisationId, long>.Empty
-    );
-}
+) { }
 
 /// <summary>
 /// The figures that organisations report for a period. Locked figures do not change, whatever is entered later. The figures of the

@@ -230,7 +230,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
         {
             "type" when setting.Parent!.IsStep => StepKinds.Find(id)?.Name,
             "type" => Enum.TryParse<FieldType>(id, ignoreCase: true, out var type) && Enum.IsDefined(type)
-                ? FieldKind.Get(type).Name
+                ? type.Kind.Name
                 : null,
             "topic" => Topic.Find(id).Name,
             "role" or "signs" => context.Roles.LabelOf(id),

@@ -176,11 +176,5 @@ internal sealed class RecordedForms(Run run, Definition from)
     /// <summary>A column has a value if its table has rows.</summary>
     private static bool HasValue(JsonElement form, string path) => !Value.GetValue(form, Errors.FieldOf(path)).IsEmpty;
 
-    private static FieldType StoredTypeOf(Field field) =>
-        field.Type switch
-        {
-            FieldType.LongText => FieldType.Text,
-            FieldType.Money => FieldType.Number,
-            var type => type,
-        };
+    private static FieldType StoredTypeOf(Field field) => field.Type.Kind.StoredLike ?? field.Type;
 }

@@ -234,7 +234,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                 && !VoteSheetFields.IsCounted(field, step)
                 && field.Prefill?.Evaluate(values) is { IsEmpty: false } value
             )
-                data[field.Id] = FieldKind.Get(field.Type).Prefilled(value);
+                data[field.Id] = field.Type.Kind.Prefilled(value);
         return data;
     }
 

@@ -123,7 +123,7 @@ internal sealed class SteeringAnswers(Definition definition)
             FieldType.Choice when field.Options.IsEmpty => limit.Items,
             FieldType.Choice => field.Options.Select(option => Value.Of(option.Id)),
             FieldType.MultiChoice => field.Options.Select(option => Value.Of([Value.Of(option.Id)])),
-            FieldType.Number or FieldType.Money when Math.Abs(number) < FieldConversion.MaxNumber =>
+            { Kind.IsNumeric: true } when Math.Abs(number) < FieldConversion.MaxNumber =>
             [
                 Value.Of(number - 1),
                 Value.Of(number),

@@ -90,11 +90,11 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public bool HoldsPrivate() => Private || Identity || Fields.Any(column => column.HoldsPrivate());
 
     /// <summary>Whether the field or one of its columns is money.</summary>
-    public bool HoldsMoney() => Type == FieldType.Money || Fields.Any(column => column.HoldsMoney());
+    public bool HoldsMoney() => Type.Kind.IsMoney || Fields.Any(column => column.HoldsMoney());
 
     /// <summary>Whether the field starts with a yes, a no or a count that is the same in every case.</summary>
     public bool GuessesAnswer() =>
-        this is { Type: FieldType.YesNo or FieldType.Number or FieldType.Money, ReadOnly: false, Prefill: LiteralTerm };
+        this is { Type: FieldType.YesNo or { Kind.IsNumeric: true }, ReadOnly: false, Prefill: LiteralTerm };
 
     internal static Field Count(string id, string vi, string en) =>
         new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };

@@ -37,7 +37,7 @@ internal sealed class FieldChecks(
                 if (FieldConversion.Convert(field, given, path, errors) is { } filled)
                     data[field.Id] = filled;
             }
-            var kind = FieldKind.Get(field.Type);
+            var kind = field.Type.Kind;
             if (data[field.Id] is { } value)
                 kind.Check(value, new CheckedField(field, path, values, fields, this));
             else if (

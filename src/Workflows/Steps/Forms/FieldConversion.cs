@@ -43,7 +43,7 @@ internal static class FieldConversion
         JsonElement sent,
         string path,
         ImmutableArray<FieldError>.Builder errors
-    ) => IsNothing(sent) ? null : FieldKind.Get(field.Type).Convert(new SentValue(field, sent, path, errors));
+    ) => IsNothing(sent) ? null : field.Type.Kind.Convert(new SentValue(field, sent, path, errors));
 
     internal static bool IsNothing(JsonElement sent) =>
         sent.ValueKind is JsonValueKind.Null or JsonValueKind.Undefined

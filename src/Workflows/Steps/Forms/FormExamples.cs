@@ -7,7 +7,7 @@ internal static class FormExamples
 {
     public static JsonNode? Invent(Field field, ExampleSources sources)
     {
-        var kind = FieldKind.Get(field.Type);
+        var kind = field.Type.Kind;
         if (field is { Type: FieldType.Repeat, Example: LiteralTerm { Value.Number: { } rows } })
             return Rows(field, sources, (int)rows);
         if (field.Example?.Evaluate(sources.Values) is { IsEmpty: false } given)

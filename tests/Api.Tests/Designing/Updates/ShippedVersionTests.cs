@@ -41,7 +41,7 @@ public sealed class ShippedVersionTests : IAsyncDisposable
         {
             await ReleaseAsync(version);
             (await ListAsync()).ShouldBe(["2 published from leave-1", "1 retired from leave-1"]);
-            (await WaitingAsync())!.Cause.ShouldBe(UpdateCauses.OwnVersion);
+            (await WaitingAsync())!.Cause.ShouldBe(UpdateCause.OwnVersion);
         }
         (await services!.GetRequiredService<ShippedVersionStore>().AllAsync())
             .Select(version => version.Version)
@@ -65,7 +65,7 @@ public sealed class ShippedVersionTests : IAsyncDisposable
         ]);
         var inForce = services!.GetRequiredService<DefinitionStore>().Latest(Procedure)!;
         (inForce.VersionId, inForce.Version).ShouldBe(("leave-2", 3));
-        (await WaitingAsync())!.Cause.ShouldBe(UpdateCauses.Draft);
+        (await WaitingAsync())!.Cause.ShouldBe(UpdateCause.Draft);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class ShippedVersionTests : IAsyncDisposable
             "1 retired from leave-1",
         ]);
         var update = (await WaitingAsync()).ShouldNotBeNull();
-        update.Cause.ShouldBe(UpdateCauses.Replaced);
+        update.Cause.ShouldBe(UpdateCause.Replaced);
         var merge = await services!.GetRequiredService<WaitingUpdates>().MergeOfAsync(update, default);
         var merged = merge.Result(_ => MergeSide.Update).Json;
         ($"{merged["description"]}", $"{merged.Step("decide")["instructions"]}").ShouldBe(("Của đơn vị", "Bản 5"));

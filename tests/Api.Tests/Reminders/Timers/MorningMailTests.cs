@@ -57,9 +57,9 @@ public abstract class MorningMailTests
     }
 
     [Theory]
-    [InlineData(MailChoice.Weekly, "02/02 09/02 23/02 02/03", "Waiting: the recipient has chosen one email a week")]
-    [InlineData(MailChoice.UrgentOnly, "13/02 23/02", "Not sent because the recipient has chosen urgent emails only")]
-    public async Task A_person_chooses_how_often_mail_comes(string rhythm, string days, string firstReminder)
+    [InlineData(MailRhythm.Weekly, "02/02 09/02 23/02 02/03", "Waiting: the recipient has chosen one email a week")]
+    [InlineData(MailRhythm.Urgent, "13/02 23/02", "Not sent because the recipient has chosen urgent emails only")]
+    public async Task A_person_chooses_how_often_mail_comes(MailRhythm rhythm, string days, string firstReminder)
     {
         await using var host = await StartAsync();
         (await host.Get<MailChoices>().SetAsync(host.ViewerOf(TimersHost.Secretary), rhythm)).ShouldBeNull();

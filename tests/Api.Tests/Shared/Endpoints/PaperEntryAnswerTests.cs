@@ -22,4 +22,19 @@ public sealed class PaperEntryAnswerTests(AHost host)
 
         problem.GetProperty("errors").Items($"steps.open-dossier.{field}").ShouldHaveSingleItem();
     }
+
+    [Fact]
+    public async Task The_preview_names_a_paper_of_an_earlier_step_that_has_gone_missing()
+    {
+        var id = (await host.OpenAdmissionAsync()).Text("id");
+        var (_, secretary, _) = (await host.AdvanceAsync(id, "application"))!.Value;
+        await secretary.PutAsJsonAsync($"/api/cases/{id}/dossier/NQ-PC", new { state = "none" }).JsonAsync();
+        var officer = await host.AsAsync("tochuc.xa01");
+
+        var preview = await officer
+            .PostAsJsonAsync($"/api/cases/{id}/from-paper/preview", new { until = "application" })
+            .JsonAsync();
+
+        $"{preview.GetProperty("errors").Items("steps.application").Single()}".ShouldContain("chưa có");
+    }
 }

@@ -73,14 +73,14 @@ public sealed class RequestCommands(
                     $"The reason cannot be longer than {MaxReasonLength} characters."
                 )
             );
-        return await CloseAsync(request with { State = AccessRequest.Declined, Reason = reason.Trim() }, viewer);
+        return await CloseAsync(request with { State = AccessRequestState.Declined, Reason = reason.Trim() }, viewer);
     }
 
     public async Task<Refusal?> WithdrawAsync(Viewer viewer, int number)
     {
         if (await requests.FindAsync(number) is not { } request || request.By != viewer.Person)
             return Refusal.NotAllowed;
-        return await CloseAsync(request with { State = AccessRequest.Withdrawn }, viewer);
+        return await CloseAsync(request with { State = AccessRequestState.Withdrawn }, viewer);
     }
 
     private bool MayAnswer(Viewer viewer, AccessRequest request) =>
@@ -88,13 +88,13 @@ public sealed class RequestCommands(
 
     private async Task<ApprovalResult> ApproveAsync(AccessRequest request, ActingUser by, string? reason)
     {
-        if (request.State != AccessRequest.Waiting)
+        if (request.State != AccessRequestState.Waiting)
             return new(AlreadyAnswered);
         var storedAct = await requests.ActAsync(request.Number);
         if (await RequesterAsync(request) is not { } requester)
             return new(RequesterLostPermission);
 
-        var record = await RecordingAsync(request with { State = AccessRequest.Approved, Reason = reason }, by);
+        var record = await RecordingAsync(request with { State = AccessRequestState.Approved, Reason = reason }, by);
         try
         {
             var approved = requester with { Approval = new(request.Change, by.Person, record) };
@@ -102,7 +102,7 @@ public sealed class RequestCommands(
             if (result.Refusal is { } refusal)
                 return new(refusal == Refusal.NotAllowed ? RequesterLostPermission : WithoutFields(refusal));
             // An act that finds it was done already commits nothing, so the request is still not approved.
-            return await requests.FindAsync(request.Number) is { State: AccessRequest.Approved }
+            return await requests.FindAsync(request.Number) is { State: AccessRequestState.Approved }
                 ? result
                 : new(TwoPersonRule.OutOfDate);
         }

@@ -15,7 +15,7 @@ public sealed record AccessRequestView
 
     /// <summary>How many people of each commune it concerns. Empty for a request about one person or none.</summary>
     public IReadOnlyList<RequestShareView> Shares { get; init; } = [];
-    public required string State { get; init; }
+    public required AccessRequestState State { get; init; }
     public required string StateWords { get; init; }
 
     /// <summary>The person who asks is among those whom it concerns.</summary>
@@ -58,7 +58,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
             if (request.By == viewer.Person)
                 continue;
             var isAsked =
-                request.State == AccessRequest.Waiting
+                request.State == AccessRequestState.Waiting
                 && IsApprover(viewer, request)
                 && (await rule.NearestApproversAsync(request)).Any(post => post.Person == viewer.Person);
             if (isAsked || request.Change.Concerned.Contains(viewer.Person))
@@ -74,7 +74,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
 
     private async Task<IEnumerable<AccessRequest>> RecentAsync(Viewer viewer, int days) =>
         (await requests.RecentAsync(Instant.StartOf(viewer.Today.AddDays(-days))))
-            .OrderBy(request => request.State != AccessRequest.Waiting)
+            .OrderBy(request => request.State != AccessRequestState.Waiting)
             .ThenByDescending(request => request.Number);
 
     private bool CanSee(Viewer viewer, AccessRequest request) =>
@@ -89,7 +89,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     private async Task<AccessRequestView> ViewAsync(AccessRequest request, Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var isWaiting = request.State == AccessRequest.Waiting;
+        var isWaiting = request.State == AccessRequestState.Waiting;
         var approvers = isWaiting ? await rule.NearestApproversAsync(request) : [];
         // When several people are concerned, none of them sees the details about the others.
         var lines = request.Change.Concerned.Length == 1 || IsInvolved(viewer, request) ? request.Change.Lines : [];

@@ -8,21 +8,15 @@ namespace Procedures.Api.Application.Access.TwoPeople;
 /// <summary>The texts about a request on pages, in emails and in the audit log.</summary>
 internal static class RequestWords
 {
-    internal static readonly AuditAct[] Acts =
-    [
-        ActOf(AccessRequest.Waiting),
-        ActOf(AccessRequest.Approved),
-        ActOf(AccessRequest.Declined),
-        ActOf(AccessRequest.Withdrawn),
-    ];
+    internal static readonly AuditAct[] Acts = [.. Enum.GetValues<AccessRequestState>().Select(ActOf)];
 
-    public static Text State(string state) =>
+    public static Text State(AccessRequestState state) =>
         state switch
         {
-            AccessRequest.Approved => new("Đã duyệt", "Approved"),
-            AccessRequest.Declined => new("Không được duyệt", "Declined"),
-            AccessRequest.Withdrawn => new("Đã rút lại", "Withdrawn"),
-            _ => new("Chờ duyệt", "Awaiting approval"),
+            AccessRequestState.Approved => new("Đã duyệt", "Approved"),
+            AccessRequestState.Declined => new("Không được duyệt", "Declined"),
+            AccessRequestState.Withdrawn => new("Đã rút lại", "Withdrawn"),
+            AccessRequestState.Waiting => new("Chờ duyệt", "Awaiting approval"),
         };
 
     public static Text Headline(AccessRequest request)
@@ -44,8 +38,8 @@ internal static class RequestWords
             Detail: request.Change.Title.Vi
         );
 
-    private static AuditAct ActOf(string state) =>
-        new($"request-{state}", (row, _) =>
+    private static AuditAct ActOf(AccessRequestState state) =>
+        new($"request-{state.ToId()}", (row, _) =>
             new(
                 $"{State(state).Vi}: đề nghị số {row.OtherName}. {row.Detail}.",
                 $"{State(state).En}: request {row.OtherName}. {row.Detail}."

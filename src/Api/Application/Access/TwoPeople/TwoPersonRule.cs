@@ -105,7 +105,7 @@ public sealed class TwoPersonRule(
     internal IEnumerable<Call> Mails(AccessRequest request, List<Account> recipients)
     {
         var content = new AccessRequestMail(request.Number, RequestWords.Headline(request), request.Change.Title);
-        var key = $"{MailKinds.AccessRequest}/{request.Number}/{request.State}";
+        var key = $"{MailKinds.AccessRequest}/{request.Number}/{request.State.ToId()}";
         return recipients.Select(to =>
             outbox.Queuing($"{key}/{to.Person}", MailKinds.AccessRequest, to.Person, to.Name, content, clock.Now)
         );

@@ -65,10 +65,10 @@ internal static class KeyFacts
     /// <summary>Whoever decides on money needs the amount, also where nobody has marked it.</summary>
     private static bool IsKey(Field field) =>
         field is { Private: false, Identity: false }
-        && (field.Key || field.Type == FieldType.Money || MoneyColumnOf(field) is not null);
+        && (field.Key || field.Type.Kind.IsMoney || MoneyColumnOf(field) is not null);
 
     private static Field? MoneyColumnOf(Field table) =>
-        table.Fields.LastOrDefault(column => column is { Type: FieldType.Money, HasTotal: true, Private: false });
+        table.Fields.LastOrDefault(column => column is { Type.Kind.IsMoney: true, HasTotal: true, Private: false });
 
     private static KeyFactView? Result(StepSubmission submission, ViewContext context)
     {

@@ -91,8 +91,7 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
             where !field.ReadOnly
             select field.Label.Vi;
         return fields.Any(field =>
-            field.Type is FieldType.Number or FieldType.Money or FieldType.Repeat
-            || otherLabels.Contains(field.Label.Vi)
+            field.Type.Kind.IsNumeric || field.Type == FieldType.Repeat || otherLabels.Contains(field.Label.Vi)
         );
     }
 

@@ -172,7 +172,7 @@ internal static class FieldViews
         IReadOnlyList<OptionView>? options,
         FormSources sources,
         ViewContext context
-    ) => FieldKind.Get(field.Type).Print(field, value, new Names(field, options, sources, context));
+    ) => field.Type.Kind.Print(field, value, new Names(field, options, sources, context));
 
     private static string RawText(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();

@@ -75,7 +75,7 @@ public sealed record FieldView
     public Language Language { get; init; }
 
     [JsonIgnore]
-    public bool IsNumeric => Type is FieldType.Number or FieldType.Money;
+    public bool IsNumeric => Type.Kind.IsNumeric;
 
     public int? MinItems { get; init; }
     public int? MaxItems { get; init; }

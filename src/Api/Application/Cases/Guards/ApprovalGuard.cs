@@ -77,7 +77,7 @@ public sealed class ApprovalGuard(
         var submitted = (await signing.ItemsAsync([@case.Id])).GetValueOrDefault(draft.Ready.Work);
         var state = ApprovalStates.Determine(draft, submitted);
         var words = ApprovalStates.Describe(state, draft.Signer.Name);
-        return state == SigningStates.Approved
+        return state == ApprovalState.Approved
             ? null
             : new(
                 "paper-not-approved",

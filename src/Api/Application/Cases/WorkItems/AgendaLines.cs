@@ -63,8 +63,7 @@ internal static class AgendaLines
                 field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsFromMeeting(work, field)
             )
             .ToArray();
-        var noteField = missing
-            is [{ Type: FieldType.Text or FieldType.LongText or FieldType.Number or FieldType.Money } only]
+        var noteField = missing is [{ Type: FieldType.Text or FieldType.LongText or { Kind.IsNumeric: true } } only]
             ? only
             : null;
         var papers = UncheckedPapers(work);

@@ -428,12 +428,7 @@ public sealed class BulkCompletionQueries(
             )
             .ToArray();
         bool NeedsColumn(FieldView field) =>
-            field.Type
-                is FieldType.Text
-                    or FieldType.Number
-                    or FieldType.Money
-                    or FieldType.Member
-                    or FieldType.Organisation
+            (field.IsNumeric || field.Type is FieldType.Text or FieldType.Member or FieldType.Organisation)
             && !IsSameInAllRows(field);
         bool IsSameInAllRows(FieldView field) =>
             open.Length > 1 && Values(field) is [not null, ..] values && values.Distinct().Count() == 1;

@@ -31,7 +31,7 @@ public sealed record FindingView(string Kind, string Node, TextView Text, JsonEl
 
     internal static FindingView From(RehearsalFinding finding, ScenarioGiven given) =>
         new(
-            JsonNamingPolicy.KebabCaseLower.ConvertName(finding.Kind.ToString()),
+            finding.Kind.ToId(),
             finding.Node,
             TextView.From(finding.Sentence),
             JsonSerializer.SerializeToElement(new { given, finding.Steps }, Short)

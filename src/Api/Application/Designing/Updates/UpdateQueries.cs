@@ -152,7 +152,7 @@ public sealed class UpdateQueries(
     /// <summary>The paths at which the draft differs from the office's version in force.</summary>
     private async Task<HashSet<string>> UnpublishedAsync(WaitingUpdate update, CancellationToken cancel)
     {
-        if (update is not { Cause: UpdateCauses.OwnVersion, Office.IsDraft: true })
+        if (update is not { Cause: UpdateCause.OwnVersion, Office.IsDraft: true })
             return [];
         var inForce = await updates.OfficeAsync(update.Lineage.InForce!, cancel);
         return [.. DefinitionChanges.PathsBetween(inForce, await updates.OfficeAsync(update.Office, cancel))];

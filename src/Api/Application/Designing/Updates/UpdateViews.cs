@@ -1,20 +1,20 @@
 namespace Procedures.Api.Application.Designing.Updates;
 
 /// <summary>Why an update needs the administrator.</summary>
-public static class UpdateCauses
+public enum UpdateCause
 {
     /// <summary>The office's version is in force, and lacks the update.</summary>
-    public const string OwnVersion = "own-version";
+    OwnVersion,
 
     /// <summary>The update is in force, but the office's draft lacks it.</summary>
-    public const string Draft = "draft";
+    Draft,
 
     /// <summary>An earlier program put a shipped version in the place of the office's.</summary>
-    public const string Replaced = "replaced";
+    Replaced,
 }
 
 /// <summary>What the newest shipped version means for one procedure.</summary>
-/// <param name="Cause">own-version, draft or replaced; null if nothing waits</param>
+/// <param name="Cause">null if nothing waits</param>
 /// <param name="IsMerged">the draft has both sides, and only needs to be published</param>
 /// <param name="Revision">the revision to send with the merge</param>
 /// <param name="FromUpdate">the update's changes that need no choice</param>
@@ -22,7 +22,7 @@ public static class UpdateCauses
 public sealed record UpdateView(
     string Procedure,
     string Name,
-    string? Cause,
+    UpdateCause? Cause,
     bool IsMerged,
     int Revision,
     IReadOnlyList<UpdateConflictView> Conflicts,
@@ -83,7 +83,7 @@ public sealed record UpdatesView(
 public sealed record MovedProcedureView(string Procedure, string Name, string Reason, bool IsRestricted);
 
 /// <param name="Corrections">how many corrections of the law the update has</param>
-public sealed record UpdateRowView(string Procedure, string Name, string? Cause, bool IsMerged, int Corrections)
+public sealed record UpdateRowView(string Procedure, string Name, UpdateCause? Cause, bool IsMerged, int Corrections)
 {
     /// <summary>The publication of the draft waits for a second person.</summary>
     public bool AwaitsApproval { get; init; }

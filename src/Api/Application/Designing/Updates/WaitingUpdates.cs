@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Designing.Updates;
 
 /// <param name="Office">the version that holds the office's changes</param>
 /// <param name="IsMerged">the draft has both sides, and only needs to be published</param>
-internal sealed record WaitingUpdate(Lineage Lineage, string Cause, DefinitionVersion Office, bool IsMerged);
+internal sealed record WaitingUpdate(Lineage Lineage, UpdateCause Cause, DefinitionVersion Office, bool IsMerged);
 
 /// <summary>Finds the procedures in which a shipped version and the office's work have not been brought together.</summary>
 [Singleton]
@@ -44,14 +44,14 @@ public sealed class WaitingUpdates(
         if (lineage.IsBehind(inForce))
             return new(
                 lineage,
-                UpdateCauses.OwnVersion,
+                UpdateCause.OwnVersion,
                 isDraftBehind ? draft! : inForce,
                 IsMerged: draft is not null && !isDraftBehind
             );
         if (isDraftBehind)
-            return new(lineage, UpdateCauses.Draft, draft!, IsMerged: false);
+            return new(lineage, UpdateCause.Draft, draft!, IsMerged: false);
         if (inForce.IsShipped && lineage.LastOwn is { } own && await HasOwnChangesAsync(own, cancel))
-            return new(lineage, UpdateCauses.Replaced, own, IsMerged: draft?.MergedFrom == own.Id);
+            return new(lineage, UpdateCause.Replaced, own, IsMerged: draft?.MergedFrom == own.Id);
         return null;
     }
 
@@ -68,7 +68,7 @@ public sealed class WaitingUpdates(
 
     /// <summary>The changes of a replaced version go into the draft, if the office has begun one since.</summary>
     internal Task<WorkflowDocument> UpdateOfAsync(WaitingUpdate update, CancellationToken cancel) =>
-        update is { Cause: UpdateCauses.Replaced, Lineage.Draft: { } draft }
+        update is { Cause: UpdateCause.Replaced, Lineage.Draft: { } draft }
             ? OfficeAsync(draft, cancel)
             : ShippedAsync(update.Lineage.Newest!.Id, cancel);
 

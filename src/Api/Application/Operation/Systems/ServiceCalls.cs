@@ -44,7 +44,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
             return Refusal.NotAllowed;
         if (await FindAsync(account, id) is not { State: var @case })
             return Refusal.NoSuchCase;
-        var state = JsonNamingPolicy.KebabCaseLower.ConvertName($"{@case.Status}");
+        var state = @case.Status.ToId();
         return new ServiceCaseView(
             $"{id}",
             @case.Number,

@@ -80,7 +80,7 @@ internal sealed class PaperBookEdit(
         var otherLedger = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
         return
             BookNumber.Read(written, series) is [var number]
-            && otherLedger.Find(number) is { State: PaperStates.Issued or PaperStates.Outside, Of: not null } found
+            && otherLedger.Find(number) is { State: PaperState.Issued or PaperState.Outside, Of: not null } found
             ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number)
             : null;
     }

@@ -94,13 +94,11 @@ public sealed partial class PaperCommands(
             return SetStartingNumber(book, numbers);
         if (note.Validate(book.Today) is { } invalid)
             return invalid;
-        if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal)
+        var state = note.NewState!.Value;
+        if (book.Ledger.Notes(numbers, state, note.IsSure) is { } refusal)
             return refusal;
-        var day = note.State == PaperStates.Outside ? note.Date!.Value : book.Today;
-        if (
-            note.State == PaperStates.Outside
-            && await book.BookOnAsync(book.Ledger.Book.Series, day) != book.Ledger.Book
-        )
+        var day = state == PaperState.Outside ? note.Date!.Value : book.Today;
+        if (state == PaperState.Outside && await book.BookOnAsync(book.Ledger.Book.Series, day) != book.Ledger.Book)
             return Refusal.Invalid(
                 "date",
                 $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
@@ -111,7 +109,7 @@ public sealed partial class PaperCommands(
             var row = NewRow(book, place, number) with
             {
                 PaperDate = day,
-                State = note.State,
+                State = state,
                 Kind = Tidy(note.Kind),
                 About = Tidy(note.About),
                 Signer = Tidy(note.Signer),
@@ -120,14 +118,14 @@ public sealed partial class PaperCommands(
                 Remark = Tidy(note.Remark),
             };
             book.Add(PaperLedgerStore.Recording(row));
-            var booked = new BookedNumber(row.Number, row.Serial, note.State, day, new(""));
+            var booked = new BookedNumber(row.Number, row.Serial, state, day, new(""));
             if (book.Ledger.OutOfOrder(booked) is { } warning)
                 book.Warnings.Add(warning);
         }
         book.Audit(
             PaperAuditActs.Noted,
             numbers,
-            $"{PaperStates.NameOf(note.State).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}",
+            $"{PaperStates.NameOf(state).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}",
             note.Remark
         );
         return null;
@@ -159,7 +157,7 @@ public sealed partial class PaperCommands(
             var row = NewRow(book, place, number) with
             {
                 PaperDate = book.Today,
-                State = PaperStates.Held,
+                State = PaperState.Held,
                 Remark = Tidy(reason),
                 HeldUntil = until,
             };
@@ -188,7 +186,7 @@ public sealed partial class PaperCommands(
         )
             return NoSuchNumber;
         if (
-            line is { State: PaperStates.Issued }
+            line is { State: PaperState.Issued }
             && await queries.FindBookAsync(viewer, query) is { } chosen
             && await PaperLedgerStore.FindAsync(Read, chosen, number) is { CaseId: { } @case } issued
         )
@@ -204,13 +202,10 @@ public sealed partial class PaperCommands(
         }
         return await ChangeAsync(viewer, place, number, null, idempotency, (book, row) =>
         {
-            if (
-                row.State is PaperStates.Cancelled or PaperStates.Unused or PaperStates.Held
-                || row.RevokedBy is not null
-            )
+            if (row.State is PaperState.Cancelled or PaperState.Unused or PaperState.Held || row.RevokedBy is not null)
                 return Refusal.AlreadyDone;
             book.Audit(PaperAuditActs.Cancelled, row.Number, row.About, reason);
-            return row with { State = PaperStates.Cancelled, Remark = Tidy(reason) };
+            return row with { State = PaperState.Cancelled, Remark = Tidy(reason) };
         });
     }
 
@@ -289,7 +284,7 @@ public sealed partial class PaperCommands(
                 return NoSuchNumber;
             if (
                 PaperLedgerStore.StateOf(row.State, row.Lapsed, row.RevokedBy)
-                is not (PaperStates.Issued or PaperStates.Outside)
+                is not (PaperState.Issued or PaperState.Outside)
             )
                 return Refusal.AlreadyDone;
             if (await book.FindByFullNumberAsync(by?.Trim() ?? "") is not { } other || other == row)
@@ -323,7 +318,7 @@ public sealed partial class PaperCommands(
                 return NoSuchNumber;
             if (
                 row.CaseId is not null
-                || row.State == PaperStates.Cancelled
+                || row.State == PaperState.Cancelled
                 || row.RevokedBy is not null
                 || row.Revokes is not null
             )
@@ -336,7 +331,7 @@ public sealed partial class PaperCommands(
             book.Audit(
                 PaperAuditActs.Dropped,
                 row.Number,
-                string.Join(' ', new[] { PaperStates.NameOf(row.State!).Vi, row.About }.OfType<string>()),
+                string.Join(' ', new[] { PaperStates.NameOf(row.State!.Value).Vi, row.About }.OfType<string>()),
                 reason
             );
             return null;
@@ -356,7 +351,7 @@ public sealed partial class PaperCommands(
         {
             if (await book.FindAsync(number) is not { } row)
                 return NoSuchNumber;
-            if (row.CaseId is not null || row.State != PaperStates.Outside || row.File is not null)
+            if (row.CaseId is not null || row.State != PaperState.Outside || row.File is not null)
                 return new Refusal(
                     "scan-stays",
                     "Bản chụp của số này đã có, hoặc nằm trong hồ sơ. Bản đã ký không thay được.",
@@ -411,7 +406,7 @@ public sealed partial class PaperCommands(
             var row = NewRow(book, place, new(serial)) with
             {
                 PaperDate = book.Today,
-                State = PaperStates.Held,
+                State = PaperState.Held,
                 Remark = UnconfirmedBooks.Remark,
                 HeldUntil = book.Today,
             };
@@ -428,7 +423,7 @@ public sealed partial class PaperCommands(
     private static Refusal? SetStartingNumber(PaperBookEdit book, ImmutableArray<BookNumber> numbers)
     {
         if (numbers.IsDefaultOrEmpty)
-            return book.Ledger.Notes(numbers, PaperStates.Unused, isSure: true);
+            return book.Ledger.Notes(numbers, PaperState.Unused, isSure: true);
         var last = numbers.Max(number => number.Serial);
         if (book.Ledger.BeginsAfter(last) is { } refusal)
             return refusal;

@@ -68,7 +68,9 @@ internal sealed class PaperExport(PaperRegisterQueries papers, ViewContexts view
             Filters =
             [
                 new(book.Book.Name),
-                .. PaperStates.All.Contains(query.State) ? [PaperStates.NameOf(query.State!)] : Array.Empty<Text>(),
+                .. EnumIds.ParseOrNull<PaperState>(query.State) is { } state
+                    ? [PaperStates.NameOf(state)]
+                    : Array.Empty<Text>(),
                 .. filter.SearchLabels,
                 .. query.From is { } first
                     ? [new Text($"từ {first.Print()}", $"from {first.Print()}")]

@@ -30,16 +30,19 @@ public sealed record PaperNote(
     /// <summary>The last number that was issued before a restore; 0 if there was none.</summary>
     public const string Last = "last";
 
+    /// <summary>The state that the numbers get. Null for <see cref="Before"/>, <see cref="Last"/> and an unknown value.</summary>
+    public PaperState? NewState => EnumIds.ParseOrNull<PaperState>(State);
+
     /// <summary>What is missing or too long; null: nothing.</summary>
     public Refusal? Validate(DateOnly today)
     {
         var errors = ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty;
-        if (State is not (PaperStates.Outside or PaperStates.Cancelled or PaperStates.Unused))
+        if (NewState is not (PaperState.Outside or PaperState.Cancelled or PaperState.Unused))
             errors = errors.Add(
                 "state",
                 [new("Đề nghị chọn số này đã dùng thế nào.", "Choose how the number was used.")]
             );
-        if (State == PaperStates.Outside)
+        if (NewState == PaperState.Outside)
         {
             if (Date is null)
                 errors = errors.Add("date", [new("Đề nghị ghi ngày của văn bản.", "Enter the date of the paper.")]);
@@ -58,7 +61,7 @@ public sealed record PaperNote(
             if (string.IsNullOrWhiteSpace(About))
                 errors = errors.Add("about", [new("Đề nghị ghi trích yếu.", "Enter the subject of the paper.")]);
         }
-        if (State == PaperStates.Cancelled && string.IsNullOrWhiteSpace(Remark))
+        if (NewState == PaperState.Cancelled && string.IsNullOrWhiteSpace(Remark))
             errors = errors.Add("remark", [Refusal.ReasonMissing.Sentence]);
         return errors.IsEmpty
             ? PaperLineInput.TooLong(

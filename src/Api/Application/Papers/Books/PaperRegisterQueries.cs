@@ -335,7 +335,7 @@ public sealed class PaperRegisterQueries(
         );
 
     public static PaperFilter FilterOf(PaperQuery query) =>
-        new(QueryValues.OneOf("state", query.State, PaperStates.All), query.Q, query.From, query.To);
+        new(QueryValues.OneOf<PaperState>("state", query.State), query.Q, query.From, query.To);
 
     private static PaperLineView View(BookLine line, PaperLedger ledger, DateOnly today, Language language)
     {
@@ -353,8 +353,8 @@ public sealed class PaperRegisterQueries(
                 Case: null,
                 KeptAt: null,
                 Remark: null,
-                State: PaperStates.Issued,
-                StateWords: PaperStates.NameOf(PaperStates.Issued).In(language),
+                State: PaperState.Issued,
+                StateWords: PaperStates.NameOf(PaperState.Issued).In(language),
                 Note: null,
                 HeldUntil: null,
                 RevokedBy: null,
@@ -368,7 +368,7 @@ public sealed class PaperRegisterQueries(
         return new(
             row.Number,
             written,
-            state is PaperStates.Unused ? null : row.PaperDate,
+            state is PaperState.Unused ? null : row.PaperDate,
             row.Kind,
             row.About,
             row.Signer,
@@ -393,11 +393,11 @@ public sealed class PaperRegisterQueries(
         line.Row switch
         {
             { RevokedBy: { } by } => new($"Bãi bỏ bằng văn bản số {by}.", $"Revoked by {by}."),
-            { State: PaperStates.Held, HeldUntil: { } until } when until < today => new(
+            { State: PaperState.Held, HeldUntil: { } until } when until < today => new(
                 $"Hết hạn giữ từ ngày {until.Print()}.",
                 $"Reservation expired on {until.Print()}."
             ),
-            { State: PaperStates.Held, HeldUntil: { } until } => new(
+            { State: PaperState.Held, HeldUntil: { } until } => new(
                 $"Giữ đến hết ngày {until.Print()}.",
                 $"Reserved until {until.Print()}."
             ),

@@ -1,3 +1,5 @@
+using Procedures.Papers;
+
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>A book of a register: the papers that an issuer numbers in one series, for a term or a year.</summary>
@@ -25,7 +27,6 @@ public sealed record PaperScanView(string Name, string Sha256, string Address);
 /// <param name="Number">the number as stored in the book; it identifies the line in URLs and commands</param>
 /// <param name="Written">as it is printed: "05-QĐ/ĐU"</param>
 /// <param name="Date">null if no date is shown</param>
-/// <param name="State">issued, outside, held, cancelled, unused or lapsed</param>
 /// <param name="Note">a note on an irregularity, a hold or a revocation</param>
 /// <param name="Version">the row's version; a request that changes the row sends it back</param>
 public sealed record PaperLineView(
@@ -39,7 +40,7 @@ public sealed record PaperLineView(
     PaperCaseView? Case,
     string? KeptAt,
     string? Remark,
-    string State,
+    PaperState State,
     string StateWords,
     string? Note,
     DateOnly? HeldUntil,

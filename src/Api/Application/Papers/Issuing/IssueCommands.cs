@@ -24,7 +24,7 @@ public sealed class IssueCommands(
     );
 
     private static readonly Refusal NumberByHand = new(
-        ApprovalStates.NumberByHand,
+        ApprovalState.NumberByHand.ToId(),
         ApprovalStates.TypeTheNumber.Vi,
         ApprovalStates.TypeTheNumber.En
     );

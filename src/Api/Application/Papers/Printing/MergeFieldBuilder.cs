@@ -677,7 +677,7 @@ public sealed class MergeFieldBuilder(
     /// <summary>Adds money in words, and the totals of a table.</summary>
     private void AddAmounts(Dictionary<string, object?> mergeFields, Field field, JsonElement value)
     {
-        if (field.Type == FieldType.Money && Value.From(value).Number is { } amount)
+        if (field.Type.Kind.IsMoney && Value.From(value).Number is { } amount)
             mergeFields[field.Id + PaperWords.InWords] = MoneyInWords.Format((long)amount);
         foreach (var column in field.Fields.Where(column => column.HasTotal))
         {

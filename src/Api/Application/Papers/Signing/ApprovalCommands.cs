@@ -51,17 +51,22 @@ public sealed class ApprovalCommands(
 
     /// <param name="reason">needed only to accept a signed file from the national system that differs from the draft</param>
     public Task<Refusal?> ApproveAsync(Viewer viewer, IReadOnlyList<string?> ids, string? reason = null) =>
-        AnswerAsync(viewer, ids, SigningStates.Approved, reason?.Trim());
+        AnswerAsync(viewer, ids, ApprovalState.Approved, reason?.Trim());
 
     internal static Refusal? ValidateAcceptance(string? reason) =>
         reason is { Length: > 0 and <= MaxReasonLength } ? null : NeedsReasonToAccept;
 
     public async Task<Refusal?> ReturnAsync(Viewer viewer, IReadOnlyList<string?> ids, string? reason) =>
         reason?.Trim() is { Length: > 0 and <= MaxReasonLength } given
-            ? await AnswerAsync(viewer, ids, SigningStates.Returned, given)
+            ? await AnswerAsync(viewer, ids, ApprovalState.Returned, given)
             : NeedsReason;
 
-    private async Task<Refusal?> AnswerAsync(Viewer viewer, IReadOnlyList<string?> ids, string state, string? reason)
+    private async Task<Refusal?> AnswerAsync(
+        Viewer viewer,
+        IReadOnlyList<string?> ids,
+        ApprovalState state,
+        string? reason
+    )
     {
         if (ids.Count is 0 or > PickedItems.MaxCount)
             return PickedItems.CountOutOfRange;
@@ -69,13 +74,13 @@ public sealed class ApprovalCommands(
         if (requests.Count < ids.Distinct().Count())
             return NotWaiting;
         if (
-            state == SigningStates.Approved
+            state == ApprovalState.Approved
             && requests.Count > 1
             && requests.Any(request => request.Draft.MustBeReadFirst())
         )
             return ReadFirst;
         if (
-            state == SigningStates.Approved
+            state == ApprovalState.Approved
             && requests[0].Draft.File is not null
             && ValidateAcceptance(reason) is { } invalidReason
         )
@@ -86,7 +91,7 @@ public sealed class ApprovalCommands(
             {
                 State = state,
                 Draft =
-                    state == SigningStates.Approved
+                    state == ApprovalState.Approved
                         ? Approved(request.Draft, viewer, reason)
                         : request.Draft with
                         {
@@ -119,7 +124,7 @@ public sealed class ApprovalCommands(
     private static string RemarkOf(SigningRequest answered)
     {
         var draft = answered.Draft;
-        return (answered.State == SigningStates.Approved, draft.File is not null) switch
+        return (answered.State == ApprovalState.Approved, draft.File is not null) switch
         {
             (true, false) => $"Đã duyệt nội dung dự thảo “{draft.Name.Vi}”.",
             (false, false) => $"Trả lại dự thảo “{draft.Name.Vi}”: {draft.Reason}",

@@ -24,8 +24,8 @@ public sealed class ApprovalQueries(
         var held = await signing.CountHeldAsync(viewer.ForReads());
         return new(
             ToApprove: (await RequestsAsync(viewer)).Count,
-            Approved: held.GetValueOrDefault(SigningStates.Approved),
-            Returned: held.GetValueOrDefault(SigningStates.Returned)
+            Approved: held.GetValueOrDefault(ApprovalState.Approved),
+            Returned: held.GetValueOrDefault(ApprovalState.Returned)
         );
     }
 
@@ -71,9 +71,9 @@ public sealed class ApprovalQueries(
         var submitted = items.GetValueOrDefault(ready.Work);
         var request = submitted is null ? null : await signing.FindAsync(submitted.Request);
         var state = ApprovalStates.Determine(draft, submitted);
-        if (state is SigningStates.Waiting or SigningStates.Approved && !work.All(items.ContainsKey))
-            state = ApprovalStates.Changed;
-        var reason = state == SigningStates.Returned ? request?.Draft.Reason : null;
+        if (state is ApprovalState.Waiting or ApprovalState.Approved && !work.All(items.ContainsKey))
+            state = ApprovalState.Changed;
+        var reason = state == ApprovalState.Returned ? request?.Draft.Reason : null;
         return new(state, ApprovalStates.Describe(state, draft.Signer.Name).In(language), reason);
     }
 

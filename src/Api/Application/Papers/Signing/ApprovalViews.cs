@@ -6,22 +6,22 @@ namespace Procedures.Api.Application.Papers.Signing;
 /// <param name="State">not-submitted, waiting, approved, returned or changed. With the national system: national, national-later,
 /// national-out or number-by-hand</param>
 /// <param name="Reason">why it was returned</param>
-public sealed record PaperApprovalView(string State, string Words, string? Reason)
+public sealed record PaperApprovalView(ApprovalState State, string Words, string? Reason)
 {
-    public bool IsApproved => State == SigningStates.Approved;
+    public bool IsApproved => State == ApprovalState.Approved;
 
-    public bool MaySubmit => State is ApprovalStates.NotSubmitted or ApprovalStates.Changed or SigningStates.Returned;
+    public bool MaySubmit => State is ApprovalState.NotSubmitted or ApprovalState.Changed or ApprovalState.Returned;
 
     /// <summary>The paper is issued by taking its signed file back from the national system.</summary>
-    public bool GoesOut => State is ApprovalStates.National or ApprovalStates.NationalOut;
+    public bool GoesOut => State is ApprovalState.National or ApprovalState.NationalOut;
 
-    public bool IsHandedOut => State == ApprovalStates.NationalOut;
+    public bool IsHandedOut => State == ApprovalState.NationalOut;
 
     /// <summary>The national system gives the number, so the step's page leaves out this field.</summary>
     public string? HiddenField { get; init; }
 
     /// <summary>Sending the step's form would be refused.</summary>
-    public bool BlocksSending => MaySubmit || GoesOut || State == SigningStates.Waiting;
+    public bool BlocksSending => MaySubmit || GoesOut || State == ApprovalState.Waiting;
 }
 
 /// <summary>A paper that waits for the viewer's approval.</summary>

@@ -14,8 +14,8 @@ internal sealed record SignedFileReport(
     IReadOnlyList<CertificateHolder> Holders
 )
 {
-    /// <summary>One of <see cref="National.TextComparisons"/>. Null: the file is our own PDF.</summary>
-    public string? Comparison { get; init; }
+    /// <summary>Null if the file is our own PDF.</summary>
+    public TextComparisonResult? Comparison { get; init; }
 
     public static SignedFileReport Read(string json) =>
         JsonSerializer.Deserialize<SignedFileReport>(json, CaseJson.Options)!;

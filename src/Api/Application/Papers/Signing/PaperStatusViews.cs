@@ -45,8 +45,8 @@ public sealed record SignedFileView(
 
     public SignatureAcceptance? Acceptance { get; init; }
 
-    /// <summary>How a file from the national system compared with our text: equal, differs or not-compared. Null: it is our own PDF.</summary>
-    public string? Comparison { get; init; }
+    /// <summary>How a file from the national system compared with our text. Null: it is our own PDF.</summary>
+    public TextComparisonResult? Comparison { get; init; }
 }
 
 /// <param name="Whose">signer, issuer or other</param>

@@ -71,13 +71,13 @@ public sealed class SubmitCommands(
         var states = caseDrafts.Select(draft =>
             ApprovalStates.Determine(draft, items.GetValueOrDefault(draft.Ready.Work))
         );
-        if (states.All(state => state is SigningStates.Waiting or SigningStates.Approved))
+        if (states.All(state => state is ApprovalState.Waiting or ApprovalState.Approved))
             return [];
 
         var first = caseDrafts[0];
         var previous = items.TryGetValue(first.Ready.Work, out var item) ? await signing.FindAsync(item.Request) : null;
         var papers = await drafts.PrintAsync(viewer, caseDrafts);
-        var earlier = previous is { State: not SigningStates.Waiting }
+        var earlier = previous is { State: not ApprovalState.Waiting }
             ? previous.Draft.Papers
             : previous?.Draft.Earlier;
         if (caseDrafts.Count == 1)
@@ -100,7 +100,7 @@ public sealed class SubmitCommands(
             first.Ready.Work,
             first.Papers[0].Issuer,
             first.Signer.Person,
-            SigningStates.Waiting,
+            ApprovalState.Waiting,
             submitted
         );
         return

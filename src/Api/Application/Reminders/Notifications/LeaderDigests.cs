@@ -82,7 +82,7 @@ public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenc
                 .. lines
                     .GroupBy(line => line.Consequence)
                     .Select(group => new DigestSectionView(
-                        JsonNamingPolicy.KebabCaseLower.ConvertName(group.Key.ToString()),
+                        group.Key.ToId(),
                         words.Title(group.Key, group.Count()),
                         [.. group.Select(ViewOf)]
                     )),

@@ -52,7 +52,7 @@ internal sealed class LimitWarnings
             .ToDictionary(line => (line.Case, line.Deadline, line.Due), line => (DateOnly?)line.On);
         // A province's leaders answer for the heads of all its committees, which would mean an email every day.
         var leadsProvince = reader.BriefUnit == Tree.Root;
-        var looksAhead = reader.IsBriefDue && (leadsProvince || reader.Rhythm == MailChoice.Weekly);
+        var looksAhead = reader.IsBriefDue && (leadsProvince || reader.Rhythm == MailRhythm.Weekly);
         Running[] ofStaff =
         [
             .. reader

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <param name="Allowed">the rhythms that the office allows</param>
 /// <param name="ReportsBelow">whether the emails report other people's work; null for somebody who leads nothing</param>
-public sealed record MailChoiceView(MailChoice Choice, IReadOnlyList<string> Allowed, bool? ReportsBelow);
+public sealed record MailChoiceView(MailChoice Choice, IReadOnlyList<MailRhythm> Allowed, bool? ReportsBelow);
 
 /// <summary>Each person's own choice of emails and short messages.</summary>
 [Singleton]
@@ -21,10 +21,10 @@ public sealed class MailChoices(
     ReferenceDataCache referenceData
 )
 {
-    private static readonly (string Rhythm, string Rule)[] Optional =
+    private static readonly (MailRhythm Rhythm, string Rule)[] Optional =
     [
-        (MailChoice.Weekly, "digest.allow-weekly"),
-        (MailChoice.UrgentOnly, "digest.allow-urgent-only"),
+        (MailRhythm.Weekly, "digest.allow-weekly"),
+        (MailRhythm.Urgent, "digest.allow-urgent-only"),
     ];
 
     public async Task<MailChoiceView> GetAsync(Viewer viewer)
@@ -43,9 +43,9 @@ public sealed class MailChoices(
         );
     }
 
-    public async Task<Refusal?> SetAsync(Viewer viewer, string? rhythm)
+    public async Task<Refusal?> SetAsync(Viewer viewer, MailRhythm? choice)
     {
-        if (rhythm is null || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
+        if (choice is not { } rhythm || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
             return Refusal.Invalid(
                 "rhythm",
                 "Đề nghị chọn một cách nhận thư.",
@@ -61,14 +61,14 @@ public sealed class MailChoices(
     }
 
     /// <summary>A choice that the office no longer allows counts as daily.</summary>
-    internal static string RhythmOf(MailChoice? choice, ReferenceData current, DateOnly today) =>
-        choice is not null && Allowed(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailChoice.Daily;
+    internal static MailRhythm RhythmOf(MailChoice? choice, ReferenceData current, DateOnly today) =>
+        choice is not null && Allowed(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailRhythm.Daily;
 
-    private static IEnumerable<string> Allowed(ReferenceData current, DateOnly today) =>
+    private static IEnumerable<MailRhythm> Allowed(ReferenceData current, DateOnly today) =>
         Optional
             .Where(option =>
                 current.Rules.GetValue(option.Rule, today, current.Province).Content is FlagRule { On: true }
             )
             .Select(option => option.Rhythm)
-            .Prepend(MailChoice.Daily);
+            .Prepend(MailRhythm.Daily);
 }

@@ -106,7 +106,7 @@ public sealed class MorningMails(
         var preferences = await choices.AllAsync(cancel);
         var dailyReaders = leaders
             .Keys.Where(person => readers.ContainsKey(person) && !optedOut.Contains(person))
-            .Where(person => RhythmOf(person) == MailChoice.Daily)
+            .Where(person => RhythmOf(person) == MailRhythm.Daily)
             .ToHashSet();
         var warnings = new LimitWarnings(await late.StatutoryAheadAsync(today), dailyReaders, current, today);
         MorningRecipient[] toNotify =
@@ -121,7 +121,8 @@ public sealed class MorningMails(
 
         return await WriteToAllAsync(toNotify, readers.ContainsKey, current, now, cancel);
 
-        string RhythmOf(PersonId person) => MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
+        MailRhythm RhythmOf(PersonId person) =>
+            MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
 
         MorningRecipient? ReaderOf(PersonId person)
         {
@@ -135,7 +136,7 @@ public sealed class MorningMails(
             // leaders who switched off news of other people's tasks still get news of their own
             var concerned = optedOut.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
             var rhythm = RhythmOf(person);
-            var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
+            var getsBrief = readers.ContainsKey(person) && rhythm != MailRhythm.Urgent;
             var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
             ReportedDeadline[] told = [.. OnlySent(mailed[person], unsent[person])];
             var reader = new MorningRecipient(concerned, rhythm, today)

@@ -6,7 +6,7 @@ using Procedures.Digests;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>The possible news for one person in one round. Decides whether to send an email.</summary>
-internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly Today)
+internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOnly Today)
 {
     /// <summary>The deadlines that concern them.</summary>
     public ImmutableArray<DigestLine> Lines { get; init; } = [];
@@ -60,11 +60,11 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
         DigestLine[] lines = restricted ? [] : [.. Lines.Where(line => !line.Item.Secret)];
         if (Unsent.Any(mail => mail.Class.IsNeedToKnow() == restricted))
             return true;
-        if (Rhythm == MailChoice.UrgentOnly)
+        if (Rhythm == MailRhythm.Urgent)
             return tasks.Any(work => work.Due == Today || (work.IsNews && work.Due < Today))
                 || lines.Any(line => IsOwn(line) && IsNewlyLate(line))
                 || waiting.Any(news => news.IsUrgent);
-        if (Rhythm == MailChoice.Weekly && !BeginsWeek)
+        if (Rhythm == MailRhythm.Weekly && !BeginsWeek)
             return false;
         return tasks.Any(work => work.IsNews)
             || (!restricted && Moves.Any(work => work.IsLost))

@@ -151,10 +151,10 @@ public sealed class MorningWriter(
         var included = changes.Mails.SelectMany(mail => mail.Included);
         foreach (var id in reader.News.Select(news => news.Id).Except(included))
         {
-            if (reader.Rhythm == MailChoice.UrgentOnly)
+            if (reader.Rhythm == MailRhythm.Urgent)
                 changes.Dropped[id] = MailReasons.UrgentOnly;
             else
-                changes.Postponed[id] = reader.Rhythm == MailChoice.Weekly ? MailReasons.Weekly : MailReasons.Brief;
+                changes.Postponed[id] = reader.Rhythm == MailRhythm.Weekly ? MailReasons.Weekly : MailReasons.Brief;
         }
     }
 

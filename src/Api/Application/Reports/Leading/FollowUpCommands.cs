@@ -13,11 +13,11 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <param name="People">whom the leader saw in the preview and ticked</param>
-/// <param name="Asks">the reply that is required: nothing, reason or new-day</param>
+/// <param name="Asks">the reply that is required</param>
 public sealed record FollowUpRequest(
     OverdueFilter Filter,
     IReadOnlyCollection<PersonId> People,
-    string? Asks,
+    FollowUpReply? Asks,
     string? Message
 );
 
@@ -37,6 +37,12 @@ public sealed class FollowUpCommands(
 )
 {
     private const int MaxTextLength = 1_000;
+
+    internal static readonly Refusal ReplyNotChosen = Refusal.Invalid(
+        "asks",
+        "Đề nghị chọn có cần trả lời không.",
+        "Choose whether you need a reply."
+    );
 
     private static readonly Refusal NobodyLeft = new(
         "nobody-to-urge",
@@ -81,7 +87,7 @@ public sealed class FollowUpCommands(
     /// <summary>Sends a follow-up about figures. It belongs to no case.</summary>
     internal async Task<Refusal?> SendAsync(FollowUp followUp, string receiverName, Instant now)
     {
-        if (ValidateMessage(followUp.Asks, followUp.Message) is { } invalid)
+        if (ValidateMessage(followUp.Message) is { } invalid)
             return invalid;
         var wasFollowedUp = false;
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
@@ -128,7 +134,11 @@ public sealed class FollowUpCommands(
         from assigned in recipients
         from item in assigned.Items
         group assigned.Assignee.Name by item.Case into names
-        select Remark(names.Key, FollowUpWords.Remark(names.Distinct(), request.Asks!, request.Message!), context);
+        select Remark(
+            names.Key,
+            FollowUpWords.Remark(names.Distinct(), request.Asks!.Value, request.Message!),
+            context
+        );
 
     private static (CaseId, Command) Remark(CaseSummary @case, string text, ViewContext context) =>
         (@case.Id, new AddComment(text) { By = Actors.FromViewer(context.Viewer, @case.Organisation, context) });
@@ -139,7 +149,7 @@ public sealed class FollowUpCommands(
             assigned.Person,
             context.Today,
             context.Viewer.Name,
-            request.Asks!,
+            request.Asks!.Value,
             request.Message!
         );
         return RowsOf(followUp, assigned.Assignee.Name, assigned.Items, context.Now);
@@ -171,13 +181,11 @@ public sealed class FollowUpCommands(
                 "required",
                 new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
             );
-        return ValidateMessage(request.Asks, request.Message);
+        return request.Asks is null ? ReplyNotChosen : ValidateMessage(request.Message);
     }
 
-    private static Refusal? ValidateMessage(string? asks, string? message)
+    private static Refusal? ValidateMessage(string? message)
     {
-        if (!FollowUpWords.ReplyKinds.Contains(asks))
-            return Refusal.Invalid("asks", "Đề nghị chọn có cần trả lời không.", "Choose whether you need a reply.");
         if (string.IsNullOrWhiteSpace(message))
             return Refusal.ForField("message", "required", new("Đề nghị viết lời đôn đốc.", "Enter a message."));
         return TooLong(message, "message");
@@ -185,9 +193,9 @@ public sealed class FollowUpCommands(
 
     private static Refusal? Validate(FollowUp answered, DateOnly today)
     {
-        if (answered.PromisedDay < today || answered is { Asks: FollowUpReplyKinds.NewDay, PromisedDay: null })
+        if (answered.PromisedDay < today || answered is { Asks: FollowUpReply.NewDay, PromisedDay: null })
             return Refusal.Invalid("day", "Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.");
-        if (!answered.IsAnswered || answered is { Asks: FollowUpReplyKinds.Reason, Answer: null })
+        if (!answered.IsAnswered || answered is { Asks: FollowUpReply.Reason, Answer: null })
             return Refusal.ForField(
                 "answer",
                 "required",

@@ -9,13 +9,6 @@ namespace Procedures.Api.Application.Reports.Leading;
 /// <summary>The texts of a follow-up: in lists, in the history of its cases, and in its email.</summary>
 public static class FollowUpWords
 {
-    public static readonly IReadOnlyList<string> ReplyKinds =
-    [
-        FollowUpReplyKinds.Nothing,
-        FollowUpReplyKinds.Reason,
-        FollowUpReplyKinds.NewDay,
-    ];
-
     public static readonly Text Suggested = new(
         "Đề nghị đồng chí sớm giải quyết việc quá hạn, hoặc báo lại vướng mắc.",
         "Please complete your overdue tasks as soon as possible, or let me know what is holding them up."
@@ -46,12 +39,12 @@ public static class FollowUpWords
     /// <summary>Where the recipient reads and answers the follow-up of a day.</summary>
     public static string AddressOf(DateOnly day) => $"/work?day={day.ToIso()}";
 
-    public static Text ReplyKindLabel(string asks) =>
+    public static Text ReplyKindLabel(FollowUpReply asks) =>
         asks switch
         {
-            FollowUpReplyKinds.Reason => new("Cần báo lý do chậm", "Reason for delay required"),
-            FollowUpReplyKinds.NewDay => new("Cần hẹn ngày xong", "Completion date required"),
-            _ => new("Không cần trả lời", "No reply needed"),
+            FollowUpReply.Reason => new("Cần báo lý do chậm", "Reason for delay required"),
+            FollowUpReply.NewDay => new("Cần hẹn ngày xong", "Completion date required"),
+            FollowUpReply.Nothing => new("Không cần trả lời", "No reply needed"),
         };
 
     /// <param name="followUps">the latest first</param>
@@ -62,7 +55,7 @@ public static class FollowUpWords
             if (NameIfResponsible(ofPerson.Key, item, context) is not { } name)
                 continue;
             var latest = ofPerson.First();
-            var pendingNote = latest is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing }
+            var pendingNote = latest is { IsAnswered: false, Asks: not FollowUpReply.Nothing }
                 ? context.Say(", chưa trả lời", ", no reply yet")
                 : "";
             yield return context.Say(
@@ -84,7 +77,7 @@ public static class FollowUpWords
         return item.Assignees.FirstOrDefault(assignee => assignee.Person == person)?.Name ?? leadingPost?.Name;
     }
 
-    internal static string Remark(IEnumerable<string> names, string asks, string message) =>
+    internal static string Remark(IEnumerable<string> names, FollowUpReply asks, string message) =>
         $"Đôn đốc {string.Join(", ", names)}: {message} ({ReplyKindLabel(asks).Vi})";
 
     internal static string Answer(FollowUp followUp, Language language)
@@ -105,7 +98,7 @@ public static class FollowUpWords
             $"{followUp.LeaderName} is following up on {Plural.Format(mail.Count, mail.IsAhead ? "task" : "overdue task")}"
         );
         var button =
-            followUp.Asks == FollowUpReplyKinds.Nothing
+            followUp.Asks == FollowUpReply.Nothing
                 ? language.Say("Xem", "View")
                 : language.Say("Xem và trả lời", "View and reply");
         var content = new MailContent

@@ -46,7 +46,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
         var title = context.Say($"Số {number}, ngày {day}", $"No. {number}, dated {day}");
         var issuer = context.Organisation(row.Issuer).Label;
         var lapsed =
-            row.Lapsed || row.RevokedBy is not null ? context.Say(PaperStates.NameOf(PaperStates.Lapsed)) : null;
+            row.Lapsed || row.RevokedBy is not null ? context.Say(PaperStates.NameOf(PaperState.Lapsed)) : null;
         if (paper.Procedure is { } id)
         {
             var procedure = referenceData.Current.Definitions.AllOf(id).MaxBy(version => version.Version)!;

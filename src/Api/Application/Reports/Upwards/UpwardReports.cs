@@ -97,8 +97,7 @@ public sealed class UpwardReports(
                 var line in papers.AllAsync(context.Viewer, query, descending: false, context.Language, cancel)
             )
                 if (
-                    line is
-                    { IsRestricted: false, State: PaperStates.Issued or PaperStates.Outside or PaperStates.Lapsed }
+                    line is { IsRestricted: false, State: PaperState.Issued or PaperState.Outside or PaperState.Lapsed }
                 )
                     found.Add((book.Series, line));
         }
@@ -118,7 +117,7 @@ public sealed class UpwardReports(
             {
                 ["number"] = line.Written,
                 ["date"] = line.Date?.Print(),
-                ["about"] = line.State == PaperStates.Lapsed ? $"{about} ({line.StateWords.LowerFirst()})" : about,
+                ["about"] = line.State == PaperState.Lapsed ? $"{about} ({line.StateWords.LowerFirst()})" : about,
             };
         return new() { ["papers"] = rows.ToList() };
     }

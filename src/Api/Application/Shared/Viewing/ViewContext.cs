@@ -78,9 +78,6 @@ public sealed record ViewContext(
     public bool Uses(Func<Definition, bool> isChosen) =>
         InUse.Board.IsUntouched || Viewer.Posts.Any(post => InUse.AnyWithin(isChosen, post.Organisation, Today));
 
-    /// <summary>Whether a procedure that feeds the figure is in use where the viewer holds a post, or below.</summary>
-    public bool UsesFeed(string feed) => Viewer.Posts.Any(post => InUse.Feeds(feed, post.Organisation, Today));
-
     /// <summary>Returns the field as this viewer may read it, because its label could reveal a sanction.</summary>
     public Field WithSafeLabels(Field field, CaseState @case, Definition definition) =>
         field.ShownWhen is null

@@ -54,11 +54,7 @@ public static class PostedForm
             FieldType.Member
             or FieldType.Organisation when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
                 JsonValue.Create(id),
-            FieldType.Number or FieldType.Money or FieldType.Scores => FormNumbers.ToSend(
-                text,
-                field.Language,
-                field.Whole
-            ),
+            { Kind.IsNumeric: true } or FieldType.Scores => FormNumbers.ToSend(text, field.Language, field.Whole),
             _ => JsonValue.Create(text.ReplaceLineEndings("\n")),
         };
     }

@@ -30,7 +30,7 @@ public sealed class ContactStore(IDatabase database)
     private static readonly Statement PutEmail = new("update persons set email = $2:text where id = $1:int");
     private static readonly Statement PutPhone = new(
         $"""
-        insert into mail_choices (person, rhythm, phone) values ($1:int, '{MailChoice.Daily}', $2:text)
+        insert into mail_choices (person, rhythm, phone) values ($1:int, '{MailRhythm.Daily.ToId()}', $2:text)
         on conflict (person) do update set phone = $2
         """
     );

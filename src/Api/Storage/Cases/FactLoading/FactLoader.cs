@@ -180,11 +180,11 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         var book = paper.Book;
         var serial = PaperNumbers.SerialOf(paper.Number);
         var call = StepStatements.ReadPapers.With(book.Issuer, book.Series, book.Begins, serial, paper.Number);
-        var similar = await read.ListAsync(call, row => (Number: row.Text(0), State: row.TextOrNull(1)));
+        var similar = await read.ListAsync(call, row => (Number: row.Text(0), State: row.EnumOrNull<PaperState>(1)));
         return similar.FindAll(stored => PaperNumbers.AreSame(stored.Number, paper.Number, book.Series)) switch
         {
             [] => NumberStanding.Free,
-            [{ State: PaperStates.Held }] => NumberStanding.Held,
+            [{ State: PaperState.Held }] => NumberStanding.Held,
             _ => NumberStanding.Taken,
         };
     }

@@ -139,7 +139,7 @@ internal static class StoredCases
                     Organisation = row.Organisation(3),
                     Subject = new Subject(row.Text(4), row.RevealedPersonOrNull(5), null, row.DecryptedText(6)),
                     Class = (Confidentiality)row.Int(7),
-                    Status = CaseStatusNames.Read(row.Text(8)),
+                    Status = row.Enum<CaseStatus>(8),
                     Outcome = row.TextOrNull(9),
                     OpenedAt = row.Instant(10),
                     ClosedAt = row.InstantOrNull(11),

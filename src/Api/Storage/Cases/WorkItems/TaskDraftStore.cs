@@ -44,9 +44,6 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
     private static readonly Statement Drop = new(
         "delete from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
-    private static readonly Statement ReadAt = new(
-        "select at from drafts where case_id = $1:case and item = $2:int and person = $3:int"
-    );
     private static readonly ManyStatement ReadOfCases = new(
         "select data, version, at, nullif(left_by, person), case_id, item from drafts where case_id in ($keys:case) and person = $1:int"
     )
@@ -75,22 +72,6 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
 
     internal static Draft DraftOf(Row row) =>
         new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2)) { LeftBy = row.PersonOrNull(3) };
-
-    /// <summary>Which of these tasks the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
-    public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(
-        PersonId person,
-        IEnumerable<(CaseId Case, int Item)> items,
-        CancellationToken cancel = default
-    )
-    {
-        var saved = new Dictionary<(CaseId, int), Instant>();
-        var queries = items
-            .Distinct()
-            .Select(item => new Query(ReadAt.With(item.Case, item.Item, person), row => saved[item] = row.Instant(0)))
-            .ToArray();
-        await database.ReadAllAsync(queries, cancel);
-        return saved;
-    }
 
     /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
     /// <returns>the stored draft; null if another page of the same person has saved in the meantime</returns>

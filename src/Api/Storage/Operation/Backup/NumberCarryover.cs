@@ -44,7 +44,7 @@ internal sealed class NumberCarryover(LastingFacts restored, IReadOnlyList<Lasti
     // It has neither the date nor the subject of the paper, which may be restricted.
     private StoredRow Reserved(StoredRow paper) =>
         paper
-            .Add("state", PaperStates.Held)
+            .Add("state", PaperState.Held.ToId())
             .Add("code", "")
             .Add("step", "")
             .Add("lapsed", false)

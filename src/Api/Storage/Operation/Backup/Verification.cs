@@ -242,7 +242,7 @@ public sealed class Verification(
             findings.Add(id, "the state does not match the entries");
         if (!HasOpening(stored, state!))
             findings.Add(id, "its subject or period does not match its first entry");
-        if (state!.Version != stored.Version || CaseStatusNames.NameOf(state.Status) != stored.Status)
+        if (state!.Version != stored.Version || state.Status.ToId() != stored.Status)
             findings.Add(id, "the version or status does not match the state");
         stored.Tables.Compare(replayed, id, findings);
         if (!findings.HasFaults && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))

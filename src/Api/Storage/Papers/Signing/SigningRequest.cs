@@ -2,17 +2,6 @@ using Procedures.Api.Storage.Cases.WorkItems;
 
 namespace Procedures.Api.Storage.Papers.Signing;
 
-/// <summary>The states of a submitted draft. These words are stored.</summary>
-public static class SigningStates
-{
-    public const string Waiting = "waiting";
-    public const string Approved = "approved";
-    public const string Returned = "returned";
-
-    /// <summary>The draft is in the national system, and no file has come back.</summary>
-    public const string HandedOut = "handed-out";
-}
-
 /// <summary>A draft that was submitted to its signer.</summary>
 /// <param name="Work">for a paper that lists many cases, the first case's task</param>
 public sealed record SigningRequest(
@@ -20,7 +9,7 @@ public sealed record SigningRequest(
     WorkItemKey Work,
     OrganisationId Issuer,
     PersonId Signer,
-    string State,
+    ApprovalState State,
     SubmittedDraft Draft
 );
 
@@ -78,4 +67,4 @@ public sealed record ChangedPassage(string Before, string Removed, string Added,
 
 /// <summary>A task with its latest request.</summary>
 /// <param name="Digest">of the text that was submitted</param>
-public sealed record SubmittedItem(WorkItemKey Work, string Request, string State, string Digest);
+public sealed record SubmittedItem(WorkItemKey Work, string Request, ApprovalState State, string Digest);

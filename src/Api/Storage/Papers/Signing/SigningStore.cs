@@ -37,7 +37,7 @@ public sealed class SigningStore(IDatabase database)
     private static readonly Statement ReadWaiting = new(
         $"""
         select {Columns} from signing_requests r
-        where r.signer = $1:int and r.state = '{SigningStates.Waiting}' and {IsSwitchedOn}
+        where r.signer = $1:int and r.state = '{ApprovalState.Waiting.ToId()}' and {IsSwitchedOn}
           and exists (select 1 from {OpenItems} where i.request = r.id)
         order by r.id
         """
@@ -46,7 +46,7 @@ public sealed class SigningStore(IDatabase database)
     private static readonly Statement ReadOpenItems = new(
         $"""
         select i.case_id, i.item from {OpenItems} join signing_requests r on r.id = i.request
-        where r.id = $1:text and r.state = '{SigningStates.Waiting}'
+        where r.id = $1:text and r.state = '{ApprovalState.Waiting.ToId()}'
         """
     );
 
@@ -119,17 +119,17 @@ public sealed class SigningStore(IDatabase database)
     {
         var items = new List<SubmittedItem>();
         var queries = ReadItems.BuildQueries(cases, row =>
-            items.Add(new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Text(4)))
+            items.Add(new(new(row.Case(0), row.Int(1)), row.Text(2), row.Enum<ApprovalState>(3), row.Text(4)))
         );
         await database.ReadAllAsync(queries);
         return items.ToDictionary(item => item.Work);
     }
 
     /// <summary>Counts the requests of the work that somebody holds, by their state.</summary>
-    public async Task<Dictionary<string, int>> CountHeldAsync(ReadScope scope)
+    public async Task<Dictionary<ApprovalState, int>> CountHeldAsync(ReadScope scope)
     {
         var call = CountHeld.With(scope.Person, InboxStore.LostPostsOf(scope));
-        return (await database.ListAsync(call, row => (row.Text(0), row.Int(1)))).ToDictionary();
+        return (await database.ListAsync(call, row => (row.Enum<ApprovalState>(0), row.Int(1)))).ToDictionary();
     }
 
     public Call Adding(SigningRequest request) =>
@@ -157,7 +157,7 @@ public sealed class SigningStore(IDatabase database)
             new(row.Case(1), row.Int(2)),
             row.Organisation(3),
             row.Person(4),
-            row.Text(5),
+            row.Enum<ApprovalState>(5),
             JsonSerializer.Deserialize<SubmittedDraft>(row.DecryptedText(6), CaseJson.Options)!
         );
 }

@@ -2,15 +2,20 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Reminders.Mail;
 
-/// <param name="Rhythm">daily, weekly or urgent</param>
-/// <param name="Phone">"+84912345678"; null: the person gets no short messages</param>
-public sealed record MailChoice(string Rhythm, string? Phone)
+/// <summary>How often a person gets reminder emails.</summary>
+public enum MailRhythm
 {
-    public const string Daily = "daily";
-    public const string Weekly = "weekly";
-    public const string UrgentOnly = "urgent";
+    Daily,
+    Weekly,
 
-    public static readonly MailChoice Default = new(Daily, null);
+    /// <summary>Only when a task is due today, or has just become overdue.</summary>
+    Urgent,
+}
+
+/// <param name="Phone">"+84912345678"; null: the person gets no short messages</param>
+public sealed record MailChoice(MailRhythm Rhythm, string? Phone)
+{
+    public static readonly MailChoice Default = new(MailRhythm.Daily, null);
 }
 
 [Singleton]
@@ -31,5 +36,5 @@ public sealed class MailChoiceStore(IDatabase database)
 
     internal static Call Setting(PersonId person, MailChoice choice) => Put.With(person, choice.Rhythm, choice.Phone);
 
-    private static MailChoice Read(Row row) => new(row.Text(0), row.TextOrNull(1));
+    private static MailChoice Read(Row row) => new(row.Enum<MailRhythm>(0), row.TextOrNull(1));
 }

@@ -1,13 +1,15 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Reports.Leading;
 
 /// <summary>The kinds of reply that a leader can ask for.</summary>
-public static class FollowUpReplyKinds
+[JsonConverter(typeof(EnumIdConverter<FollowUpReply>))]
+public enum FollowUpReply
 {
-    public const string Nothing = "nothing";
-    public const string Reason = "reason";
-    public const string NewDay = "new-day";
+    Nothing,
+    Reason,
+    NewDay,
 }
 
 /// <summary>A figure of a unit, as it was when a leader followed it up.</summary>
@@ -30,8 +32,8 @@ public sealed record FollowedUpFigure(int Unit, string Words, string Address)
 
 /// <summary>A leader's follow-up. The API and the tables call it an urging.</summary>
 /// <param name="Person">who was followed up</param>
-/// <param name="Asks">nothing, reason or new-day</param>
-public sealed record FollowUp(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
+/// <param name="Asks">the reply that is required</param>
+public sealed record FollowUp(PersonId Person, DateOnly Day, string LeaderName, FollowUpReply Asks, string Message)
 {
     /// <summary>All of one unit. Empty if the follow-up is about overdue work.</summary>
     public IReadOnlyList<FollowedUpFigure> Figures { get; init; } = [];
@@ -127,7 +129,7 @@ public sealed class FollowUpStore(IDatabase database)
         SetAnswer.With(followUp.Person, followUp.Day, followUp.Answer, followUp.PromisedDay);
 
     internal static FollowUp Read(Row row) =>
-        new(row.Person(0), row.Day(1), row.Text(2), row.Text(3), row.Text(4))
+        new(row.Person(0), row.Day(1), row.Text(2), row.Enum<FollowUpReply>(3), row.Text(4))
         {
             Answer = row.TextOrNull(5),
             PromisedDay = row.DayOrNull(6),

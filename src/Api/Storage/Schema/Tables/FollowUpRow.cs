@@ -12,7 +12,7 @@ internal sealed class FollowUpRow
 
     public required string LeaderName { get; init; }
 
-    /// <summary>One of <see cref="Reports.Leading.FollowUpReplyKinds"/>.</summary>
+    /// <summary>The id of a <see cref="Reports.Leading.FollowUpReply"/>.</summary>
     public required string Asks { get; init; }
 
     public required string Message { get; init; }

@@ -26,8 +26,8 @@ public sealed record PaperRow
 
     // The columns below belong to the register of papers. None of them is in the entries of a case.
 
-    /// <summary><see cref="PaperStates"/>; null: issued by a case, and never touched.</summary>
-    public string? State { get; init; }
+    /// <summary>Null if a case has issued the paper, and nobody has changed its row.</summary>
+    public PaperState? State { get; init; }
 
     /// <summary>The paper's name in the URLs of the case; null: its details have not been copied to this row yet.</summary>
     public string? Paper { get; init; }

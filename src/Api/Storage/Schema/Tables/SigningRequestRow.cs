@@ -36,7 +36,7 @@ internal sealed class SigningRequestRow
 
     public PersonId Signer { get; init; }
 
-    /// <summary>One of <see cref="Papers.Signing.SigningStates"/>.</summary>
+    /// <summary>The id of an <see cref="Papers.Signing.ApprovalState"/>.</summary>
     public required string State { get; init; }
 
     /// <summary>JSON.</summary>

@@ -12,7 +12,16 @@ public abstract class FieldKind
     /// <summary>The type's name in the designer.</summary>
     public abstract Text Name { get; }
 
-    public static FieldKind Get(FieldType type) => All[(int)type];
+    /// <summary>Whether its value is a number, which can be compared, added up and reported.</summary>
+    public virtual bool IsNumeric => false;
+
+    /// <summary>Whether its value is a whole amount of đồng, which a table adds up and a paper can print in words.</summary>
+    public virtual bool IsMoney => false;
+
+    /// <summary>The type whose values are stored in the same way. A new version may change a field between such types.</summary>
+    internal virtual FieldType? StoredLike => null;
+
+    internal static FieldKind Get(FieldType type) => All[(int)type];
 
     /// <summary>The type's name in JSON: longText, yesNo.</summary>
     public static string IdOf(FieldType type) => JsonNamingPolicy.CamelCase.ConvertName(type.ToString());
@@ -64,6 +73,16 @@ public abstract class FieldKind
             FieldType.Scores => new ScoresFieldKind(),
             FieldType.Money => new MoneyFieldKind(),
         };
+}
+
+/// <summary>Leads from a type of field to what it does.</summary>
+public static class FieldTypeExtensions
+{
+    extension(FieldType type)
+    {
+        /// <summary>What fields of this type do.</summary>
+        public FieldKind Kind => FieldKind.Get(type);
+    }
 }
 
 /// <summary>The words that a field's value needs from its reader's surroundings, in the reader's language.</summary>

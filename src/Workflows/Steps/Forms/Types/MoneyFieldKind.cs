@@ -6,6 +6,10 @@ internal sealed class MoneyFieldKind : NumberFieldKind
 
     public override Text Name => new("Số tiền", "Money");
 
+    public override bool IsMoney => true;
+
+    internal override FieldType? StoredLike => FieldType.Number;
+
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         Read(field, value) is { } amount
             ? $"{amount.ToString("#,0", names.Numbers)} {(names.English ? "VND" : "đồng")}"

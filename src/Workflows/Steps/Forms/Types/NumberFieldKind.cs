@@ -4,6 +4,8 @@ internal class NumberFieldKind : FieldKind
 {
     public override Text Name => new("Số", "Number");
 
+    public override bool IsNumeric => true;
+
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         Read(field, value)?.ToString(IsYear(field) ? "0" : "#,0.##", names.Numbers) ?? Plain(value);
 

@@ -27,6 +27,8 @@ internal sealed class LongTextFieldKind() : TextFieldKind(FieldConversion.LongTe
 {
     public override Text Name => new("Đoạn văn", "Long text");
 
+    internal override FieldType? StoredLike => FieldType.Text;
+
     /// <summary>The values of a list's column become lines.</summary>
     internal override JsonNode? Prefilled(Value value) =>
         value.ToJson() is JsonArray ? string.Join('\n', value.Items.Select(item => item.Print())) : value.ToJson();

@@ -104,7 +104,7 @@ internal sealed partial class MailChecks(Office office, TrackedCases cases)
         var rhythm = (await office.Get<MailChoiceStore>().GetAsync(promise.To)).Rhythm;
         var isTrue = reason switch
         {
-            MailReasons.Weekly => rhythm == MailChoice.Weekly,
+            MailReasons.Weekly => rhythm == MailRhythm.Weekly,
             MailReasons.Brief => promise.Sent is Reminded { IsDesigned: false } reminded
                 && (!IsStatutoryLimit(promise) || NextBriefDay < reminded.Due),
             _ => false,

@@ -11,7 +11,8 @@ namespace Procedures.Api.Application.Cases.WorkItems.FromPaper;
 internal sealed class PaperEntryForm(CaseState @case, Definition definition, PaperEntryRequest request, PaperPlan plan)
 {
     private const string OfSteps = "steps",
-        OfPapers = "papers";
+        OfPapers = "papers",
+        OfDossier = "dossier.";
 
     private static readonly Text NotOnPath = new(
         "Với nội dung đã nhập, hồ sơ không đi đến bước này. Đề nghị chọn lại bước cuối đã làm.",
@@ -47,6 +48,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     public OrderedDictionary<string, ImmutableArray<Text>> Errors()
     {
         var errors = new OrderedDictionary<string, ImmutableArray<Text>>();
+        var coveredPapers = plan.Papers.Select(line => OfDossier + line.Code).ToHashSet();
         // a step that is wrong may have hidden the later ones
         if (plan.Steps.All(step => step.Refusal is null) && DoneSteps.All(step => step.Item.Step != request.Until))
             errors["until"] = [NotOnPath];
@@ -56,14 +58,17 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
                 errors[$"{OfSteps}.{step.Item.Step}.{field}"] = [sentence];
             if (step.Refusal is not { } refusal)
                 continue;
+            var ofStep = $"{OfSteps}.{step.Item.Step}";
             if (refusal.Errors.IsEmpty)
-                errors[$"{OfSteps}.{step.Item.Step}"] = [refusal.Sentence];
-            foreach (
-                var (path, sentences) in refusal.Errors.Where(error =>
-                    !error.Key.StartsWith("dossier.", StringComparison.Ordinal)
-                )
-            )
-                errors[$"{OfSteps}.{step.Item.Step}.{path}"] = sentences;
+                errors[ofStep] = [refusal.Sentence];
+            foreach (var (path, sentences) in refusal.Errors)
+            {
+                if (!path.StartsWith(OfDossier, StringComparison.Ordinal))
+                    errors[$"{ofStep}.{path}"] = sentences;
+                // the confirmation of this form's papers cannot replace one that an earlier step needed
+                else if (coveredPapers.Add(path))
+                    errors[ofStep] = [.. errors.GetValueOrDefault(ofStep, []), .. sentences];
+            }
         }
         if (!plan.Papers.IsEmpty && Value.GetValue(Papers, PaperEntryRequest.Checked).YesNo != true)
             errors[$"{OfPapers}.{PaperEntryRequest.Checked}"] = [PapersUnchecked];

@@ -46,7 +46,7 @@ public sealed class NationalDrafts(
         if (draft.IsRefused)
             return draft.Refusal;
 
-        var rows = await StoringAsync(viewer, draft.Value, SigningStates.HandedOut, viewer.Person, file: null);
+        var rows = await StoringAsync(viewer, draft.Value, ApprovalState.HandedOut, viewer.Person, file: null);
         await database.WriteAsync([.. rows, SignedFileStore.DroppingWaiting(draft.Value.First.Work)]);
         return null;
     }
@@ -98,7 +98,7 @@ public sealed class NationalDrafts(
     internal async Task<List<Call>> StoringAsync(
         Viewer viewer,
         NationalDraft draft,
-        string state,
+        ApprovalState state,
         PersonId signer,
         DifferingFile? file
     )

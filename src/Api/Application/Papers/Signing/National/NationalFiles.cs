@@ -72,8 +72,7 @@ public sealed class NationalFiles(
     internal Call StoringForSigner(NationalDraft draft, CheckedFile file) =>
         Adding(SignedFileStore.WaitingKey(draft.First.Work), draft, file.Report, file.Content);
 
-    /// <param name="comparison">one of <see cref="TextComparisons"/></param>
-    internal Call StoringAsOriginal(NationalDraft draft, CheckedFile file, string comparison)
+    internal Call StoringAsOriginal(NationalDraft draft, CheckedFile file, TextComparisonResult comparison)
     {
         var paper = draft.First.Paper;
         var key = KeyOf(digests, paper.Issuer, paper.Code, paper.Number, paper.Date);

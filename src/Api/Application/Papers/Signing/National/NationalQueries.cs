@@ -37,7 +37,7 @@ public sealed class NationalQueries(
             return null;
 
         var request = handedOut?.Request;
-        var mayAccept = request is { State: SigningStates.Waiting } && request.Signer == viewer.Person;
+        var mayAccept = request is { State: ApprovalState.Waiting } && request.Signer == viewer.Person;
         var isOutdated =
             handedOut is not null
             && ready is not null
@@ -51,13 +51,13 @@ public sealed class NationalQueries(
             document.Work[0].Number,
             document.Name.In(language),
             document.Subject,
-            request?.State ?? ApprovalStates.NotSubmitted,
+            request?.State ?? ApprovalState.NotSubmitted,
             WordsOf(request, mayAccept).In(language)
         )
         {
             Obstacle = refusal is null ? null : PaperObstacles.ReasonOf(refusal).In(language),
             Html = request?.Draft.Papers[0],
-            IsOutdated = isOutdated && request!.State == SigningStates.HandedOut,
+            IsOutdated = isOutdated && request!.State == ApprovalState.HandedOut,
             File = request?.Draft.File,
             Reason = request?.Draft.Reason,
             MayAccept = mayAccept,
@@ -76,21 +76,21 @@ public sealed class NationalQueries(
         if (ready is null)
         {
             var likely = await LikelyNationalAsync(viewer, key);
-            return likely is null ? null : Note(ApprovalStates.NationalLater, NotHandedOut, likely);
+            return likely is null ? null : Note(ApprovalState.NationalLater, NotHandedOut, likely);
         }
         if (!await signing.IssuesNationallyAsync(ready.Paper.Issuer))
             return null;
         if (!await drafts.IsIssuedNationallyAsync(ready))
-            return Note(ApprovalStates.NumberByHand, ApprovalStates.TypeTheNumber, nationalPaper: null);
+            return Note(ApprovalState.NumberByHand, ApprovalStates.TypeTheNumber, nationalPaper: null);
 
         var submitted = (await signing.ItemsAsync([key.Case])).GetValueOrDefault(key);
         var request = submitted is null ? null : await signing.FindAsync(submitted.Request);
         if (request is not { Draft.IsNational: true })
-            return Note(ApprovalStates.National, NotHandedOut, ready.Step.Issues);
+            return Note(ApprovalState.National, NotHandedOut, ready.Step.Issues);
         var words = WordsOf(request, mayAccept: request.Signer == viewer.Person);
-        return Note(ApprovalStates.NationalOut, words, ready.Step.Issues) with { Reason = request.Draft.Reason };
+        return Note(ApprovalState.NationalOut, words, ready.Step.Issues) with { Reason = request.Draft.Reason };
 
-        PaperApprovalView Note(string state, Text sentence, IssuedDocument? nationalPaper) =>
+        PaperApprovalView Note(ApprovalState state, Text sentence, IssuedDocument? nationalPaper) =>
             new(state, sentence.In(language), Reason: null) { HiddenField = nationalPaper?.NumberField };
     }
 
@@ -114,15 +114,15 @@ public sealed class NationalQueries(
         request?.State switch
         {
             null => NotHandedOut,
-            SigningStates.HandedOut => new(
+            ApprovalState.HandedOut => new(
                 "Đã lập dự thảo. Đang chờ bản ký số từ hệ thống Điều hành tác nghiệp.",
                 "The draft has been prepared. Waiting for the signed file from the national system."
             ),
-            SigningStates.Approved => new(
+            ApprovalState.Approved => new(
                 "Người ký đã chấp nhận bản ký số. Đồng chí ban hành được.",
                 "The signer has accepted the signed file. You can now issue it."
             ),
-            SigningStates.Returned => new(
+            ApprovalState.Returned => new(
                 "Người ký đã trả lại bản ký số. Cần gửi bản đã sửa.",
                 "The signer has returned the signed file. A corrected one is needed."
             ),

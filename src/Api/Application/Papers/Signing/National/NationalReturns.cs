@@ -79,7 +79,7 @@ public sealed class NationalReturns(
     }
 
     private async Task<Result<CheckedFile>> StoredFileAsync(SigningRequest request) =>
-        request.State != SigningStates.Returned && await files.WaitingAsync(request) is { } file ? file : NoFile;
+        request.State != ApprovalState.Returned && await files.WaitingAsync(request) is { } file ? file : NoFile;
 
     private async Task<Refusal?> CompareAsync(
         Viewer viewer,
@@ -103,18 +103,18 @@ public sealed class NationalReturns(
             Differences = words.Count > 0 ? new TextComparison(draft.Html).With(words) : [],
         };
         if (found is { IsCompared: true, Differences.Count: 0 })
-            return await IssueAsync(viewer, request, draft, file, TextComparisons.Equal, acceptance: "");
+            return await IssueAsync(viewer, request, draft, file, TextComparisonResult.Equal, acceptance: "");
 
         // an answer applies only to the file and the text that the signer saw
         var wasShown = request.Draft.File?.Id == found.Id && request.Draft.Papers[0] == draft.Html;
         var decider = await drafts.DeciderAsync(viewer, draft.First);
-        if (wasShown && request.State == SigningStates.Approved)
+        if (wasShown && request.State == ApprovalState.Approved)
             return await IssueAcceptedAsync(request.Draft.File!.AcceptedBy, request.Draft.Reason);
-        if (wasShown && request.State == SigningStates.Waiting && decider == viewer.Person)
+        if (wasShown && request.State == ApprovalState.Waiting && decider == viewer.Person)
             return ApprovalCommands.ValidateAcceptance(reason) ?? await IssueAcceptedAsync(viewer.Name, reason);
 
         await database.WriteAsync([
-            .. await national.StoringAsync(viewer, draft, SigningStates.Waiting, decider, found),
+            .. await national.StoringAsync(viewer, draft, ApprovalState.Waiting, decider, found),
             SignedFileStore.DroppingWaiting(request.Work),
             files.StoringForSigner(draft, file),
         ]);
@@ -122,7 +122,7 @@ public sealed class NationalReturns(
 
         Task<Refusal?> IssueAcceptedAsync(string? by, string? because)
         {
-            var comparison = found.IsCompared ? TextComparisons.Differs : TextComparisons.NotCompared;
+            var comparison = found.IsCompared ? TextComparisonResult.Differs : TextComparisonResult.NotCompared;
             return IssueAsync(
                 viewer,
                 request,
@@ -139,7 +139,7 @@ public sealed class NationalReturns(
         SigningRequest request,
         NationalDraft draft,
         CheckedFile file,
-        string comparison,
+        TextComparisonResult comparison,
         string acceptance
     )
     {

@@ -11,7 +11,7 @@ public sealed record NationalPaperView(
     string CaseNumber,
     string Name,
     string Subject,
-    string State,
+    ApprovalState State,
     string Words
 )
 {
@@ -37,11 +37,3 @@ public sealed record NationalPaperView(
 /// <summary>What the clerk brings back from the national system.</summary>
 /// <param name="Reason">why differing words are accepted; only from somebody who may accept them</param>
 public sealed record TakeBackPaperRequest(string? Number, DateOnly? Date, string? Reason = null);
-
-/// <summary>How the text of a file from the national system compared with ours. These words are stored.</summary>
-public static class TextComparisons
-{
-    public const string Equal = "equal";
-    public const string Differs = "differs";
-    public const string NotCompared = "not-compared";
-}

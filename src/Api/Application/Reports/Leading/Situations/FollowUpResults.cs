@@ -156,7 +156,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     }
 
     private static bool AwaitsAnswer(FollowedUpTask task) =>
-        task.Urging is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing };
+        task.Urging is { IsAnswered: false, Asks: not FollowUpReply.Nothing };
 
     private FollowUpView Describe(Result result, string address)
     {

@@ -65,15 +65,11 @@ public sealed class FigureFollowUps(
             );
         if (preview.Receivers.FirstOrDefault(offered => offered.Person == request.Person) is not { } receiver)
             return Refusal.ForField("person", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
+        if (EnumIds.ParseOrNull<FollowUpReply>(request.Asks) is not { } asks)
+            return FollowUpCommands.ReplyNotChosen;
 
         var now = views.Context(viewer, Language.Vietnamese).Now;
-        var followUp = new FollowUp(
-            new(receiver.Person),
-            now.Day,
-            viewer.Name,
-            request.Asks ?? "",
-            request.Message ?? ""
-        )
+        var followUp = new FollowUp(new(receiver.Person), now.Day, viewer.Name, asks, request.Message ?? "")
         {
             Figures = figures,
         };

@@ -7,6 +7,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Host.Endpoints.Reports.Leading;
 
@@ -88,7 +89,10 @@ internal static class OverdueTaskEndpoints
         if (FilterOf(query, caller, overdue) is not { } filter)
             return caller.Refuse(Refusals.NotFound);
         var people = (body.People ?? []).Select(id => new PersonId(id)).ToHashSet();
-        var recipientCount = await commands.FollowUpAsync(caller.Viewer, new(filter, people, body.Asks, body.Message));
+        var recipientCount = await commands.FollowUpAsync(
+            caller.Viewer,
+            new(filter, people, EnumIds.ParseOrNull<FollowUpReply>(body.Asks), body.Message)
+        );
         return caller.OkOrRefuse(recipientCount.Map(count => new FollowUpsSentView(count)));
     }
 
