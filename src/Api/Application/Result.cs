@@ -25,6 +25,6 @@ public readonly record struct Result<T>
     public Result<TOther> Map<TOther>(Func<T, TOther> convert) =>
         IsRefused ? new Result<TOther>(Refusal) : new Result<TOther>(convert(Value));
 
-    /// <summary>For a page, which keeps both to show whichever there is.</summary>
+    /// <summary>Lets a page keep both the value and the refusal, and show the one that is set.</summary>
     public void Deconstruct(out T? value, out Refusal? refusal) => (value, refusal) = (Value, Refusal);
 }

@@ -13,7 +13,7 @@ export interface SealedItem extends Sealed {
 /** Later releases must read what is stored here, because it may be somebody's only copy. Earlier ones did not encrypt. */
 interface Schema extends DBSchema {
   outbox: { key: string; value: SealedItem | Item };
-  /** By the id of their item. Safari loses blobs, so these are bytes. */
+  /** The key is the id of the file's item. Safari loses blobs, so these are bytes. */
   files: { key: string; value: Sealed | ArrayBuffer };
   device: { key: 'own'; value: Device };
 }
@@ -29,7 +29,7 @@ let opening: Promise<IDBPDatabase<Schema>> | undefined;
 let untilShown: Promise<unknown> | undefined;
 let isStuck = false;
 
-// WebKit keeps a page that was left in memory, and an open transaction of it would block every later page.
+// WebKit keeps a page in memory after the user leaves it. Its open transactions would block every later page.
 addEventListener('pagehide', (event) => {
   if (!event.persisted) return;
   untilShown = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }));
@@ -37,7 +37,7 @@ addEventListener('pagehide', (event) => {
     try {
       transaction.abort();
     } catch {
-      // it has just ended
+      // the transaction has already ended
     }
   }
 });

@@ -55,7 +55,7 @@ void (draftForm?.ready ?? loading).then(() => {
   return refreshCopies();
 });
 
-// a page that the browser has kept in memory does not know what was sent since
+// A page that is restored from the back/forward cache does not know what was sent meanwhile.
 addEventListener('pageshow', (event) => {
   if (event.persisted && form) location.reload();
 });

@@ -20,7 +20,7 @@ export interface Session {
   person: string | null;
   token: string;
   mayStore: boolean;
-  /** What has become of the account that marked this device as its own. */
+  /** The status of the account that marked this device as its own. */
   owner: 'valid' | 'revoked' | 'closed' | null;
 }
 
@@ -31,7 +31,7 @@ export interface Problem {
 
 const tokenOfPage = (): string | undefined => document.querySelector<HTMLInputElement>(`[name=${TOKEN_FIELD}]`)?.value;
 
-/** The server accepts a token only from the person for whom it was made. A copy's token is too old. */
+/** The server accepts a token only from the person for whom it was made. An offline copy's token is too old. */
 let token = isCopy ? undefined : tokenOfPage();
 
 /** Returns undefined unless a whole answer comes in time. */

@@ -30,7 +30,8 @@ public static class PortalHost
     public static IServiceCollection AddPortal(this IServiceCollection services)
     {
         services.AddRazorComponents();
-        // The default encoder writes every Vietnamese letter as a number; this one leaves letters alone and still escapes markup.
+        // The default encoder writes every Vietnamese letter as a numeric entity. This one keeps the letters and still
+        // escapes markup.
         services.AddSingleton(HtmlEncoder.Create(UnicodeRanges.All));
         services.AddSingleton<SearchProtector>();
         services.AddScoped<FrameQueries>();
@@ -120,7 +121,10 @@ public static class PortalHost
         return Results.LocalRedirect(UnitAndDays.AddressAfter(form, "/search", ("s", words.Seal(typed))));
     }
 
-    /// <summary>The style sheet names the fonts, so their addresses have no fingerprint. An outdated font does no harm.</summary>
+    /// <summary>
+    /// Lets browsers cache fonts for 30 days. The style sheet names the fonts, so their URLs have no fingerprint. An
+    /// outdated font does no harm.
+    /// </summary>
     private static Task KeepFonts(HttpContext http, RequestDelegate next)
     {
         if (http.Request.Path.Value?.EndsWith(".woff2", StringComparison.Ordinal) == true)

@@ -91,7 +91,9 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
 
     protected virtual Task LoadAsync() => Task.CompletedTask;
 
-    /// <summary>The stored values that the page's form edits. The form carries them with <see cref="OpenedOn"/>.</summary>
+    /// <summary>
+    /// The stored values that the page's form edits. The form sends them back through <see cref="OpenedOn"/>.
+    /// </summary>
     private protected virtual IEnumerable<StoredInput> StoredInputs => [];
 
     /// <summary>Forms with the same value here are saved one at a time. Pages that edit the same records are in the same folder.</summary>
@@ -161,7 +163,10 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         ShowAgain("1", form, "#" + ErrorSummary.Id);
     }
 
-    /// <summary>Answers a post with the same page and everything typed, at another stage of it. A form too long for a redirect is shown at once.</summary>
+    /// <summary>
+    /// Answers a post with the same page and everything typed, at another stage of it. If the form is too long to keep
+    /// across a redirect, it is shown without one.
+    /// </summary>
     private protected void ShowAgain(string stage, IFormCollection? form = null, string at = "")
     {
         RepeatedForms.AllowAgain(Http);
@@ -170,7 +175,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
             Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
     }
 
-    /// <summary>The stage that the page is shown again at; null where nothing was posted here.</summary>
+    /// <summary>The stage at which the page is shown again after a post. Null if there is no saved form.</summary>
     private protected string? Stage => refusedForm is null ? null : Http.Request.Query[Again].ToString();
 
     private protected bool IsPost => HttpMethods.IsPost(Http.Request.Method);

@@ -81,10 +81,12 @@ public static class StorageRegistration
         return services;
     }
 
-    /// <summary>Brings the database up to date and reads what the host keeps in memory. Before the first request.</summary>
+    /// <summary>
+    /// Brings the database up to date and reads what the host keeps in memory. Call it before the first request.
+    /// </summary>
     public static async Task PrepareStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
-        // the migration may already have to wait for a silent host
+        // start it first, because the migration may wait for a lock of a host that no longer responds
         if (Store(services) is PostgresStore)
             services.GetRequiredService<LockWatch>().Start();
         await Store(services).MigrateAsync(cancel);
@@ -93,7 +95,7 @@ public static class StorageRegistration
         await settings.LoadAsync(cancel);
         await new DataUpgrades(Store(services), settings).RunAsync(cancel);
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
-        // a host that knows this from its start needs no database for it during an outage
+        // read at start-up, so that the host knows the answer during a database outage
         await services.GetRequiredService<ClosedSignIn>().IsClosedAsync();
         await services.GetRequiredService<PaperEditionStore>().LoadAsync(cancel);
         await services.GetRequiredService<ReferenceDataCache>().RefreshAsync(cancel);

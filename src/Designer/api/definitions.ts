@@ -28,7 +28,7 @@ export interface Summary {
   readonly savedAt?: string;
   readonly savedBy?: string;
   readonly topic: string;
-  /** Empty where the workflow has no English words. */ readonly nameEn: string;
+  /** Empty where the workflow has no English text. */ readonly nameEn: string;
   readonly descriptionEn: string;
 }
 

@@ -3,7 +3,7 @@ import type { Workflow } from '../model/workflow';
 import { call, get, post, put } from './http';
 import type { Refined, Schema } from './schemas';
 
-/** The designer's own checks also make problems. These may lack a path or an English text. */
+/** The designer's own checks also report problems. These may lack a path or an English text. */
 export type Problem = Refined<'CheckView', { severity: 'error' | 'warning'; path: string | null; text: Text }>;
 export type Post = Schema<'PostsView'>;
 export type Unit = Schema<'UnitView'>;
@@ -45,7 +45,7 @@ export const previewPaper = (definition: Workflow, place: PaperPlace): Promise<P
   post('/api/designer/paper-preview', { definition, ...place });
 
 export type ReminderPreview = Schema<'DraftReminderView'>;
-/** `of` is a step or a span. `outcomes` lead a simulated case there. */
+/** `of` is a step or a span. `outcomes` are the choices that take a simulated case to it. */
 export const previewReminder = (
   definition: Workflow,
   reminder: { readonly of: string; readonly row: number; readonly outcomes: Readonly<Record<string, string>> },

@@ -21,7 +21,7 @@ export interface Vocabulary {
   readonly connections?: readonly Option[];
   readonly rules: readonly Rule[];
   readonly effects: readonly EffectKind[];
-  /** What the register may note of a person or an organisation. */
+  /** The kinds of records that the register can hold about a person or an organisation. */
   readonly records?: readonly RecordKind[];
   readonly paths: readonly SystemPath[];
   readonly fieldTypes: readonly Option[];
@@ -92,7 +92,7 @@ export const vocabulary = (): Promise<Vocabulary> => get<Vocabulary>('/api/desig
 export const inForce = (rule: Rule, today: string): RuleValue | undefined =>
   rule.values.find((value) => value.from <= today && (value.to === null || today <= value.to)) ?? rule.values.at(-1);
 
-/** Adds a post to the office's own, and returns its id. */
+/** Creates a post as an override of the office, and returns its id. */
 export async function addPost(name: string, reason: string, { types, today }: Vocabulary): Promise<string> {
   const typed = { vi: name, at: types.map((type) => type.id) };
   return (await post<{ readonly item: { readonly key: string } }>('/api/rules/post', { from: today, typed, reason }))

@@ -45,7 +45,7 @@ export function branchesOf(nodes: readonly Element[], flows: readonly Flow[]): B
       ))
         closing.set(join, closing.get(join) !== false && comeFromSeparateBranches(entriesOf(join), branches));
     }
-    // a side path runs beside its task, but an end that the main path reaches too stays a result
+    // a side path runs in parallel with its task. An end that the main path also reaches is still a result of the case.
     const timer = sideTimerOf(exitsOf(node));
     if (timer === undefined) continue;
     const side = exitsOf(node).filter((flow) => flow.boundary === timer);
@@ -56,7 +56,7 @@ export function branchesOf(nodes: readonly Element[], flows: readonly Flow[]): B
   return { concurrencyOf: (node) => concurrency.get(node) ?? 'none', closesFork: (node) => closing.get(node) === true };
 }
 
-/** The sets of flows that a node takes together. A flow from an event on its edge is an alternative to them. */
+/** The sets of flows that a node takes together. A flow from a boundary event is an alternative to them. */
 function forksAt(node: Element, exits: readonly Flow[]): readonly (readonly Flow[])[] {
   const sources = new Set(exits.map((flow) => flow.boundary));
   if (takesOneFlow(node, exits)) sources.delete(undefined);

@@ -97,7 +97,7 @@ class Conversion {
     this.stepOf.set(node.element, { id, portOf: (flow) => mapping.port(flow.id) });
   }
 
-  /** A port has one line here, so several flows from one port get a fork. */
+  /** In our format a port has only one line, so several flows from one port get a fork. */
   connect(flows: readonly Flow[]): void {
     const links = flows.flatMap((flow) => {
       const from = this.stepOf.get(flow.from);

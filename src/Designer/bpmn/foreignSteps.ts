@@ -5,7 +5,7 @@ import type { Text } from '../model/text';
 import { kebab, text, uniqueId } from '../model/text';
 import { attributeOf, childOf, childrenOf, oneLine } from './xml';
 
-/** A flow that leaves a node, or an event on the node's edge. */
+/** A flow that leaves a node or one of the node's boundary events. */
 export interface Exit {
   readonly id: string;
   readonly name: string;
@@ -13,7 +13,10 @@ export interface Exit {
   readonly boundary: Element | undefined;
 }
 
-/** What else may run when a case comes to a node: nothing, branches that wait for this one, or branches with ends of their own. */
+/**
+ * What else may be running when a case reaches a node: nothing, branches that wait for this one, or branches that have
+ * their own ends.
+ */
 export type Concurrency = 'none' | 'awaited' | 'independent';
 
 /** A node that another tool has drawn. */
@@ -25,7 +28,7 @@ export interface ForeignNode {
   readonly isFirstStart: boolean;
   readonly concurrency: Concurrency;
   readonly closesFork: boolean;
-  /** The name of what comes before it. It names an end that has no name. */
+  /** The name of the flow, event or step before this node. An unnamed end takes its name from this. */
   readonly incomingName: string;
 }
 
@@ -155,7 +158,7 @@ const notice = (element: Element): StepMapping => ({
   open: text('Cần chọn gửi cho ai và viết nội dung thư.', 'Choose the recipients and write the email.'),
 });
 
-/** Makes a task for a person. A timer on the node's edge becomes the deadline. Choices and other events become outcomes. */
+/** Makes a task for a person. A boundary timer becomes the deadline. Choices and other events become outcomes. */
 function task({ element, lane, exits }: ForeignNode): StepMapping {
   const sideTimer = sideTimerOf(exits);
   const isChoice = takesOneFlow(element, exits);
@@ -236,7 +239,7 @@ function portsFor(exits: readonly Exit[]): Map<string, string> {
   return ports;
 }
 
-/** An id begins with a letter, and a name may begin with its number. */
+/** Makes an id from a name. It drops a leading number, because an id must begin with a letter. */
 export const idFor = (name: string): string => kebab(name).replace(/^[\d-]+/, '') || 'buoc';
 
 /** The length of a timer, when it is given in whole days or weeks. */

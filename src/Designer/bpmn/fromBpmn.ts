@@ -17,7 +17,7 @@ interface BpmnImport {
 
 /** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/reference/bpmn.md. */
 export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): ConversionResult | string {
-  // entities of a DTD can unfold to any size, so the parser never sees one
+  // entities of a DTD can expand to any size, so a file with a DTD never reaches the parser
   if (xml.includes('<!DOCTYPE'))
     return t(
       'Tệp có khai báo DOCTYPE mà BPMN không dùng. Đề nghị xuất lại tệp theo chuẩn BPMN 2.0.',

@@ -11,7 +11,7 @@ export interface LaneFlow {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** It leaves from the timer on the edge of its task. */
+  /** It starts at the boundary timer of its task. */
   readonly isOverdue: boolean;
 }
 

@@ -5,7 +5,7 @@ import { branchesOf } from './branches';
 import type { Exit, ForeignNode } from './foreignSteps';
 import { attributeOf, childOf, childrenOf, descendantsOf, extensionOf } from './xml';
 
-/** A sequence flow. One that leaves an event on the edge of a node counts as leaving that node. */
+/** A sequence flow. A flow from a node's boundary event counts as leaving that node. */
 export interface Flow extends Exit {
   readonly element: Element;
   readonly from: Element;
@@ -15,7 +15,7 @@ export interface Flow extends Exit {
 interface Graph {
   readonly nodes: readonly ForeignNode[];
   readonly flows: readonly Flow[];
-  /** Names what leads nowhere, and is left out. */
+  /** Remarks about the unconnected flows and events that are not imported. */
   readonly dropped: readonly Text[];
 }
 

@@ -24,7 +24,10 @@ import { element, extension, Namespaces, oneLine, serialized } from './xml';
 interface FlowNode extends LaneNode {
   readonly tag: string;
   readonly step: Activity;
-  /** An interrupt is drawn as a further start. It has this target, and a step that exists only in the picture. */
+  /**
+   * Set only for an interrupt: the step that it leads to. It is drawn as an extra start, whose `step` exists only in
+   * the diagram.
+   */
   readonly goTo?: string;
 }
 interface Flow extends LaneFlow {

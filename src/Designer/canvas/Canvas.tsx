@@ -58,7 +58,7 @@ interface CanvasProps {
   readonly width: number;
   readonly hasInspector: boolean;
   readonly renaming: string | undefined;
-  /** The element that takes the legend and the switches. */
+  /** The element in which the legend and the switches are rendered. */
   readonly footer: HTMLElement | null;
   readonly editor: EditorActions;
 }
@@ -198,7 +198,9 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
   );
 }
 
-/** Waits for a frame, because React Flow draws a new card one render later. Returns how to cancel. */
+/**
+ * Waits for a frame, because React Flow draws a new card one render later. Returns a function that cancels the scroll.
+ */
 function scrollToCard(step = ''): () => void {
   const request = requestAnimationFrame(() => {
     const card = document.querySelector(`.react-flow__node[data-id="${CSS.escape(step)}"]`);

@@ -23,7 +23,7 @@ interface DiagramToolsProps {
   readonly setZoom: (zoom: number) => void;
 }
 
-/** The cards' text is then as large as the portal's small text. The next lower level is a compact overview. */
+/** At this zoom, the cards' text is as large as the portal's small text. The next lower level is a compact overview. */
 export const ReadingZoom = 1.15;
 
 const ZoomLevels = [0.5, 0.67, 0.8, 1, ReadingZoom, 1.5, 2];
@@ -73,7 +73,7 @@ export function DiagramTools({ procedure, diagram, folding, shown, show, zoom, s
 interface ZoomButtonProps {
   readonly sign: string;
   readonly label: string;
-  /** Nothing at the end of the range. */
+  /** The zoom that the button sets. Undefined if there is no further level. */
   readonly level: number | undefined;
   readonly setZoom: (zoom: number) => void;
 }

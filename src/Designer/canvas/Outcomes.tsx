@@ -33,7 +33,7 @@ export function Plus({ step, exit }: { readonly step: string; readonly exit: Exi
   );
 }
 
-/** A chip of a card. One that names an outcome can be dragged to a step, and takes a dropped step. */
+/** A chip of a card. If it names an outcome, the user can drag it to a step, or drop a step on it. */
 export function ChipButton({ step, chip }: { readonly step: string; readonly chip: PlacedChip }) {
   const session = useSession();
   const actions = useActions();

@@ -43,7 +43,7 @@ export const StepNode = memo(function StepNode({ id, data, selected }: NodeProps
   return <StepCard id={id} face={data} isSelected={selected} />;
 });
 
-/** React Flow renders a node again when it moves. This part of it stays. */
+/** React Flow renders a node again when it moves. This memoised part is not rendered again. */
 const StepCard = memo(function StepCard({
   id,
   face,
@@ -131,7 +131,7 @@ const StepCard = memo(function StepCard({
   );
 });
 
-/** They sit on the upper edge, where they cover no word. */
+/** The badges are on the card's upper edge, where they cover no text. */
 function Badges({ face: { problems, notes, isRestricted } }: { readonly face: StepNodeData }) {
   return (
     <div className="card-badges">

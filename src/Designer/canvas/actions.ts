@@ -3,7 +3,7 @@ import type { Path } from '../model/json';
 import type { Outlet } from '../model/rewiring';
 import type { Point } from '../model/workflow';
 
-/** What the diagram asks of the editor. */
+/** The actions of the editor that the diagram calls. */
 export interface EditorActions {
   /** Runs a command by its id. */
   readonly run: (command: string) => void;
@@ -17,7 +17,7 @@ export interface EditorActions {
   readonly endRenaming: () => void;
 }
 
-/** What a card may ask. The object never changes, so that an edit redraws only the cards that differ. */
+/** The actions that a card can call. The object never changes, so that an edit redraws only the cards that differ. */
 interface CardActions extends EditorActions {
   readonly unfold: (step: string, isUnfolded: boolean) => void;
   /** Highlights steps while the pointer is on a chip. */

@@ -6,7 +6,7 @@ import { language, t } from '../words/locale';
 
 interface NumberInputProps extends Omit<ComponentProps<'input'>, 'value' | 'onChange' | 'type'> {
   readonly value: number | undefined;
-  /** Gets nothing while the text is empty or unclear, so that no other number stays in its place. */
+  /** Gets undefined while the text is empty or unclear, so that the previous number is not kept. */
   readonly change: (value: number | undefined) => void;
   readonly isWhole?: boolean;
 }
@@ -24,7 +24,7 @@ const messages: Record<NumberProblem, string> = {
   NotWhole: t('Cần một số nguyên, ví dụ 14.', 'Enter a whole number, such as 14.'),
 };
 
-/** A number as people write it in their language. A text that is not read stays in the box, with the reason. */
+/** A number as people write it in their language. Invalid text stays in the box, with an error message. */
 export function NumberInput({ value, change, isWhole = false, ...input }: NumberInputProps) {
   const [typed, setTyped] = useState<string>();
   const [hasFocus, setHasFocus] = useState(false);

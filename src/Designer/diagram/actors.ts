@@ -18,7 +18,7 @@ export type Actor = keyof typeof actors;
 const CommitteePost = /^(committee-|standing-|clerk$)/;
 const BoardPost = /-(officer|head)$/;
 
-/** The first assignee decides. */
+/** The step's first assignee determines the actor. */
 export function actorOf(step: Activity): Actor {
   if (step['who'] === undefined) return 'automatic';
   const [who] = objectsOf(step['who']);

@@ -40,7 +40,10 @@ export const deadlineCaption =
 export const AssumedSign = '~';
 export const StatutorySign = '§';
 
-/** Tells a limit that a regulation sets from a time that was only assumed. A time that the office has set has no sign. */
+/**
+ * Returns the sign that marks a deadline as statutory or as only assumed. A deadline that the office has set has no
+ * sign.
+ */
 function signOf(deadline: JsonObject, vocabulary: Vocabulary): string {
   const rule = deadline['lasts'] === undefined ? ruleOf(vocabulary, stringOf(deadline['rule'])) : undefined;
   if (rule !== undefined && inForce(rule, vocabulary.today)?.state === 'assumed') return AssumedSign;

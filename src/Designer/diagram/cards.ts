@@ -122,7 +122,7 @@ function answerOf({ activity, straight, firstPort }: PathStep): string {
 export function sizedChip(chip: Chip, maxWidth: number, maxLines = MaxChipLines): PlacedChip {
   const lines = wrapped(chip.text, SmallFont, maxWidth - 2 * ChipPadding, chip.details === undefined ? maxLines : 1);
   const textWidth = Math.max(0, ...lines.map((line) => widthOf(line, SmallFont)));
-  // a free outcome is the next thing to press, so it is larger
+  // the user will click an unconnected outcome next, so its chip is larger
   const padding = chip.kind === 'free' ? 10 : 1;
   return {
     ...chip,

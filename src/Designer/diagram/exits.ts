@@ -7,7 +7,7 @@ import { activityOf, connectionsOf, lineId, portOf } from '../model/workflow';
 /** An outcome of a step, and where it leads. */
 export interface Exit {
   readonly port: Port;
-  /** A line has one target, a return may offer several, and a free outcome has none. */
+  /** A line has one target, a return may offer several, and a free (unconnected) outcome has none. */
   readonly targets: readonly string[];
   /** The id of its line. Returns and free outcomes have none. */
   readonly line?: string;

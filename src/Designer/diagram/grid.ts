@@ -21,7 +21,10 @@ export interface Cell {
 
 /** An exit that is drawn as an arrow. All other exits are chips. */
 export interface Link {
-  /** To the neighbour, to the first card of a later row, down to a side path, or up from its end. */
+  /**
+   * `next`: to the next card. `wrap`: to the first card of a later row. `branch`: down to a side path. `rejoin`: up
+   * from the end of a side path.
+   */
   readonly kind: 'next' | 'wrap' | 'branch' | 'rejoin';
   readonly exit: Exit;
   readonly from: Cell;

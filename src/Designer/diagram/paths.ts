@@ -19,7 +19,10 @@ export interface PathStep {
   readonly number: string;
   /** The step of the main path under which it is folded away. A step of the main path has none. */
   readonly owner: string | undefined;
-  /** The case comes here only after a later outcome of somebody's step. Both sides of a branch or a fork are ordinary. */
+  /**
+   * True on a side path that begins at an alternative outcome of a person's step. A decision or a fork does not make
+   * its paths exceptions.
+   */
   readonly isException: boolean;
   readonly firstPort: string | undefined;
   /** The exit to the next step of its path. */

@@ -4,7 +4,7 @@ import { Anchor } from './shapes';
 import type { Piece } from './tracks';
 import { tracksOf } from './tracks';
 
-/** The least gap between two columns. Arrows run up and down only there, so none passes behind a card. */
+/** The minimum gap between two columns. Arrows run up and down only there, so none passes behind a card. */
 export const Gutter = 21;
 
 /** An arrow that runs back to the left does so at least this far above a row. */
@@ -36,7 +36,7 @@ interface Course {
 export interface Routes {
   /** The gap between two columns that all tracks need. */
   readonly gutter: number;
-  /** The room that the channel above a row needs beyond `Channel`; nothing if no arrow runs there. */
+  /** The room that the channel above a row needs beyond `Channel`; undefined if no arrow runs there. */
   readonly extraAbove: (row: Row) => number | undefined;
   /** The corners of an arrow. */
   readonly pointsOf: (link: Link, frame: Frame) => readonly Point[];

@@ -23,7 +23,8 @@ export function shapeOf({ type }: Activity, isGoal: boolean): Shape {
 }
 
 /**
- * The corners of a shape that is no rectangle, as SVG writes them. A branch has two points, like a diamond. A fork widens to the right,
+ * The corners of a shape that is not a rectangle, as SVG writes them. A branch has two points, like a diamond. A fork
+ * widens to the right,
  * and a join narrows.
  */
 export function outlineOf(shape: Shape, width: number, height: number): string | undefined {

@@ -9,10 +9,10 @@ export const LineHeight = 14;
 
 export const fontFamily = getComputedStyle(document.body).fontFamily;
 
-/** An exported picture cannot load the page's font, so a text must also fit in the next one. */
+/** An exported picture cannot load the page's font, so a text must also fit in the fallback font. */
 const families = [fontFamily, fontFamily.replace(/^[^,]*,/, '')];
 
-/** Relative to the size of the font. It serves where no canvas can measure. */
+/** Relative to the size of the font. It is used when there is no canvas to measure text with. */
 const AverageLetterWidth = 0.55;
 const ruler = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
 const widths = new Map<string, number>();

@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useState } from 'react';
 import type { PathTree } from './paths';
 
-/** A procedure with at most so many steps opens with its side paths unfolded. */
+/** A procedure with at most this many steps opens with its side paths unfolded. */
 export const FewSteps = 14;
 
 export interface Folding {

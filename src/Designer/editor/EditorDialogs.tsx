@@ -57,7 +57,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
     const others = existingSteps((type) => !isEnd(type)).map(asTarget);
     return [...common, ...ends, ...newSteps.slice(common.length), ...others];
   };
-  /** `picked` is the type of a new step, or the id of a drawn one. */
+  /** `picked` is the type of a new step, or the id of an existing one. */
   const leadTo = (picked: string, from: Outlet | undefined): void => {
     closeDialog();
     if (newSteps.some((kind) => kind.id === picked) || from === undefined) {

@@ -6,7 +6,7 @@ import { nameOf, procedureOf, withProcedure } from '../model/workflow';
 import { t, localise } from '../words/locale';
 import { useSession } from '../session/context';
 
-/** Takes the steps and settings of a pattern. The procedure keeps its names and its prefix. */
+/** Copies the steps and settings of a pattern into the workflow. The procedure keeps its names and its prefix. */
 const fromPattern =
   (pattern: Workflow): Edit =>
   (workflow) => {

@@ -74,7 +74,7 @@ export function ProblemList({
   );
 }
 
-/** Counts the texts without English in one line. A translator can have them listed. */
+/** Shows in one line how many texts have no English. A button lists them for a translator. */
 function Untranslated({ count }: { readonly count: number }) {
   const english = useEnglish();
   return (

@@ -9,7 +9,7 @@ export interface Command {
   readonly group: string;
   /** As written on the help sheet: "Ctrl+K", "A". */
   readonly keys?: string;
-  /** Text fields need this shortcut themselves, as with a letter or Ctrl+C. */
+  /** The shortcut is ignored while the user types, because text fields need it: for example, a letter or Ctrl+C. */
   readonly skippedWhileTyping?: boolean;
   readonly run: () => void;
   readonly disabled?: boolean;
@@ -17,7 +17,7 @@ export interface Command {
 
 const keyLabels: Readonly<Record<string, string>> = { Delete: 'Del', ArrowUp: '↑', ArrowDown: '↓' };
 
-/** "Ctrl+Shift+Z" of a key press; the Command key of a Mac counts as Ctrl. */
+/** Describes a key press, such as "Ctrl+Shift+Z". The Command key of a Mac counts as Ctrl. */
 function keysOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'shiftKey' | 'altKey'>): string {
   const key = keyLabels[event.key] ?? (event.key.length === 1 ? event.key.toUpperCase() : event.key);
   const shift = event.shiftKey && (event.ctrlKey || event.metaKey || event.key.length > 1);

@@ -8,7 +8,7 @@ import { workflowOf } from '../session/session';
 const LayoutDelay = 200;
 
 /**
- * Renews the positions in the file after each change of its graph, until somebody moves a step in another tool. A
+ * Recomputes the positions in the file after each change of its graph, until somebody moves a step in another tool. A
  * workflow that was never laid out keeps its positions until an edit puts one card on another.
  */
 export function useLayout(): void {

@@ -15,7 +15,7 @@ export interface Exit {
 export interface Line extends Exit {
   readonly to: string;
 }
-/** A step, and its cell among the steps that were nested in the same step of Elsa. */
+/** A step with its column and row, relative to the other steps that were nested in the same Elsa activity. */
 export interface Placed {
   readonly activity: Activity;
   readonly column: number;
@@ -59,7 +59,7 @@ const containers = new Set(['If', 'Switch', 'While', 'For', 'ForEach', 'Parallel
 const activityIn = (value: JsonObject[string]): JsonObject | undefined =>
   isObject(value) && typeof value['type'] === 'string' ? value : undefined;
 
-/** Draws whatever Elsa nests (sequences, branches, loops) as steps of one flowchart. */
+/** Converts Elsa's nested activities (sequences, branches, loops) to steps of one flowchart. */
 export function createFlattener(
   kinds: Kinds,
   createStep: CreateStep,
@@ -112,7 +112,7 @@ export function createFlattener(
     return stacked(pieces, { first: pieces[0]?.first, lines, exits });
   };
 
-  /** Draws a step with branches, and the steps on each branch. */
+  /** Converts a step with branches, and the steps on each branch. */
   const container = (activity: JsonObject, type: string, cases: readonly JsonObject[]): Piece => {
     const forks = type === 'Fork' || type === 'Parallel';
     const loops = !forks && type !== 'If' && !type.endsWith('Switch');

@@ -26,7 +26,7 @@ export interface ConversionResult {
   readonly remarks: readonly Text[];
 }
 
-/** A workflow that this product has not made. */
+/** True if another tool created the workflow. */
 export const isForeign = (workflow: Workflow): boolean => !isObject(objectOf(workflow.customProperties)['procedure']);
 
 /** Prepares a file for import. In a workflow of ours, it converts only the steps that were added with Elsa's tools and cannot run here. */

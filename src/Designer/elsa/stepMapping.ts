@@ -388,7 +388,7 @@ export function mapActivity(activity: JsonObject, type: string, ports: readonly 
   };
 }
 
-/** Kinds of Elsa that begin a run by themselves. */
+/** Kinds of Elsa that start a run automatically. */
 const triggers = new Set(['HttpEndpoint', 'Event', 'Timer', 'Cron', 'StartAt']);
 export const isTrigger = (activity: JsonObject): boolean => triggers.has(shortType(activity));
 

@@ -55,7 +55,7 @@ export const AssigneesField = ({ label, edits }: Omit<Control, 'help'>) => (
   </div>
 );
 
-/** For a step that may run without an assignee. The user must tick that choice; an empty list does not mean it. */
+/** For a step that may run without an assignee. The user must tick a checkbox for that. An empty list is not enough. */
 export function OptionalAssigneeEditor({
   edits,
   name,

@@ -300,7 +300,8 @@ function Row({
   // a length is rarely compared with one exact number
   const setField = (next: Json = '', undoGroup?: string) =>
     edits.change({ ...condition, field: next, op: isLength(next) && !isLength(field) ? 'more-than' : op }, undoGroup);
-  // the list of value types stays after a fixed value is chosen in it, or an arrow key that passes that entry would lose the focus
+  // keep the list of value types after the user chooses a fixed value in it. Otherwise the focus is lost when an arrow
+  // key passes that entry.
   const [keepsList, setKeepsList] = useState(false);
   const computed = isObject(value) || keepsList;
   const setTerm = (term: Json | undefined, undoGroup?: string): void => {

@@ -7,7 +7,10 @@ import { activityOf } from '../model/workflow';
 import { t, localise } from '../words/locale';
 import { useInspector } from './context';
 
-/** Two dates of one form, typed in the wrong order, give a negative number of days. This offers to refuse them. */
+/**
+ * Two dates of one form, typed in the wrong order, give a negative number of days. This shows a button that makes the
+ * form refuse that order.
+ */
 export function DateOrder({ term }: { readonly term: Json | undefined }) {
   const session = useSession();
   const { workflow, locked } = useInspector();

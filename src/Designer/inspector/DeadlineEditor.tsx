@@ -31,7 +31,10 @@ const modeOf = (deadline: JsonObject): Mode =>
 /** The defaults of every new deadline. */
 const defaults: JsonObject = { statutory: false, ladder: 'ladder.internal' };
 
-/** The first values for each way of setting a deadline. A typed length starts from the one that it replaces. */
+/**
+ * The initial values for each mode of a deadline. A custom duration starts with the length of the rule that it
+ * replaces.
+ */
 const initialDeadline = (mode: Mode, replaced?: JsonObject): JsonObject => {
   switch (mode) {
     case 'lasts':

@@ -22,7 +22,7 @@ const timingOf = ({ rule, due, lasts, from, ladder, remind, schedule, statutory 
   statutory: statutory === true,
 });
 
-/** Whether a field, a rule or an amount is still to be chosen. The host would only refuse to count. */
+/** Whether a field, a rule or an amount is still to be chosen. The host cannot compute a date until then. */
 function hasGap(value: Json | undefined): boolean {
   if (isList(value)) return value.some(hasGap);
   if (!isObject(value)) return value === '';

@@ -10,7 +10,7 @@ import { useInspector } from './context';
 
 export const insertField = t('Chèn trường', 'Insert a field');
 
-/** The list of a case's fields, for papers, emails, reminders and conditions. No two lines read the same. */
+/** The list of a case's fields, for papers, emails, reminders and conditions. Every entry has a distinct label. */
 export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof Picker>, 'placeholder'>) {
   const { workflow, step, kinds } = useInspector();
   const later = stepsAfter(workflow, step ?? '', kinds);

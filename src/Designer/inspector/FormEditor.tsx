@@ -198,7 +198,7 @@ function FieldSettings({
   const [lower, upper] = isNumber(type)
     ? [t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')]
     : [t('Không trước', 'Not before'), t('Không sau', 'Not after')];
-  // most new dates are plans, so they accept the future until somebody unticks it
+  // most new date fields are for plans, so they allow future dates by default
   const retype = (next: Json | undefined): void =>
     edits.change(withProperty({ ...field, type: next }, 'future', isDate(stringOf(next)) ? true : undefined));
   const firstBound = isDate(type) ? 'today' : '';
@@ -341,7 +341,10 @@ function CaseTitleField({ field, path }: { readonly field: JsonObject; readonly 
   );
 }
 
-/** Takes all choices at once, one in each line, while there are none. It applies them during typing, so nothing moves when the user clicks elsewhere. */
+/**
+ * While a field has no choices, the user can type them all here, one per line. They are applied during typing, so
+ * nothing moves when the user clicks elsewhere.
+ */
 function QuickOptions({ edits }: { readonly edits: Edits }) {
   const { locked } = useInspector();
   const [typed, setTyped] = useState<string>();

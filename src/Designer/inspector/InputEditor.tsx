@@ -47,7 +47,7 @@ const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
         ),
       ];
 
-/** Rows of a shared sheet are sorted by their letters. */
+/** Rows of a shared sheet are sorted alphabetically, so "zzz" comes last. */
 const sortsLast: Option = { id: 'zzz', label: { vi: 'Cuối phiếu', en: 'Last on the sheet' } };
 
 interface InputEditorProps {

@@ -7,7 +7,7 @@ import { useInspector } from './context';
 import type { Control } from './fields';
 import { Field } from './fields';
 
-/** Two options of one name are numbered, so that a name stands for one id. */
+/** Options with the same name get a number, so that each name identifies one id. */
 function namesOf(options: readonly Option[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   const counts = new Map<string, number>();

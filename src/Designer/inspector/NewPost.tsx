@@ -5,7 +5,7 @@ import { ErrorLine, errorMessageOf } from '../controls/states';
 import { t } from '../words/locale';
 import { useInspector } from './context';
 
-/** Adds a post of the office's own without leaving the step. Any organisation may have it. */
+/** Creates a custom post without leaving the step. Any type of organisation may have that post. */
 export function NewPost({ added }: { readonly added: (role: string) => void }) {
   const { vocabulary, workflow, locked } = useInspector();
   const reloadVocabulary = useContext(ReloadVocabularyContext);

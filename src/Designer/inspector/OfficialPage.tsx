@@ -18,7 +18,7 @@ export const officialPage = t('Trang của người xử lý', 'Assignee’s vie
 
 /**
  * Opens a sample case right at the step, so that the steps before it need not work yet.
- * If the step depends on their answers, the case goes through them with examples.
+ * If the step depends on their answers, the case goes through them with example values.
  */
 async function sampleOf(step: string, workflow: Workflow, kinds: Kinds, today: string): Promise<WorkItem | undefined> {
   const address = `/api/procedures/${encodeURIComponent(workflow.definitionId)}/simulate`;
@@ -32,7 +32,7 @@ async function sampleOf(step: string, workflow: Workflow, kinds: Kinds, today: s
   return direct ?? run(draft, withStep(newScenario(today), runTo(step, outcomes)));
 }
 
-/** The step as the engine opens it for a sample case, or a sentence in its place. */
+/** The step's task in a sample case. A string is a message: the preview is loading or not available. */
 function useWorkItem(): WorkItem | string {
   const { workflow, step = '', kinds, vocabulary } = useInspector();
   const [item, setItem] = useState<WorkItem | string>(t('Đang tải…', 'Loading…'));

@@ -8,7 +8,7 @@ import { phaseAt } from '../model/phases';
 import type { Activity } from '../model/workflow';
 import { t } from '../words/locale';
 
-/** The properties of a step that say how the diagram is read. They change nothing in a case. */
+/** The properties of a step that only affect how the diagram is drawn. They change nothing in a case. */
 export function PhaseSection({
   activity,
   edits,

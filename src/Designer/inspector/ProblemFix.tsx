@@ -4,7 +4,7 @@ import { useCatalogue, useSession, useSessionState } from '../session/context';
 import { insertJoinBefore } from '../model/parallel';
 import { t } from '../words/locale';
 
-/** The button that fixes a problem, where one edit can. */
+/** A button that fixes a problem. It appears only if one edit can fix it. */
 export function ProblemFix({ problem: { check, node } }: { readonly problem: Problem }) {
   const session = useSession();
   const { kinds } = useCatalogue();

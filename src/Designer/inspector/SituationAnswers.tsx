@@ -13,7 +13,7 @@ const chosenMember = {
   label: text('Người được chọn khi lập hồ sơ', 'The member selected when the case is opened'),
 };
 
-/** The choices of the first form that a situation answers beforehand. Other values of the file stay as they are. */
+/** Edits the choices that a situation prefills in the first form. Other values of the file stay as they are. */
 export function SituationAnswers({ fields, edits }: { readonly fields: readonly JsonObject[]; readonly edits: Edits }) {
   const inspector = useInspector();
   const answers: Edits<JsonObject> = {

@@ -213,7 +213,7 @@ export function StepInspector({
   );
 }
 
-/** A skipped step is left by its first connected outcome. */
+/** Says where the case goes if the step is skipped: it follows the first connected outcome. */
 function WhereSkippedLeads({ step }: { readonly step: Activity }) {
   const { workflow, kinds } = useInspector();
   const targets = portsOf(step, kinds.get(step.type))
@@ -272,7 +272,10 @@ function StepId({ activity }: { readonly activity: Activity }) {
   );
 }
 
-/** Inputs that Elsa wraps are edited bare and wrapped again as they were. */
+/**
+ * Elsa wraps some inputs in an expression object. This unwraps the value for the editor, and wraps each change in the
+ * same way.
+ */
 function wrappedEdits(input: Input, edits: Edits): Edits {
   const stored = edits.value;
   const isWrapped = isObject(stored) && 'expression' in stored;

@@ -68,7 +68,7 @@ function subCaseScope(inspector: InspectorScope, opened: readonly Workflow[]): I
   };
 }
 
-/** The paths that only this case has come last. */
+/** Appends this case's paths after the scoped ones, and skips those that are already there. */
 function withCasePaths(scoped: readonly KnownPath[], own: Paths): Paths {
   const paths = new Map(scoped.map((path) => [path.path, path]));
   for (const path of own.values())

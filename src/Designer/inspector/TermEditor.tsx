@@ -87,7 +87,7 @@ interface TermProps {
 export function Term({ id, label, edits, rows, type }: TermProps) {
   const inspector = useInspector();
   const { locked } = inspector;
-  // a file may give a number or a yes without `value` around it
+  // a file may give a number or a boolean without `value` around it
   const isBare = typeof edits.value === 'number' || typeof edits.value === 'boolean';
   const term = isBare ? { value: edits.value } : edits.value;
   const form = formOf(term);

@@ -14,7 +14,7 @@ export function InRow({ of, children }: { readonly of: string; readonly children
   return <InspectorContext value={inner}>{children}</InspectorContext>;
 }
 
-/** Lets the terms inside name their fixed values. */
+/** Gives the terms inside the options by which they show the names of their fixed values. */
 export function WithOptions({
   options,
   children,

@@ -245,7 +245,7 @@ export function TextPair({
   const [isReworded, setReworded] = useState(false);
   const showsBoth = english || isReworded;
   const stored = textOf(edits.value);
-  // beside the Vietnamese field, an empty English one waits for a translation
+  // when both fields are shown, a missing English text stays empty and does not fall back to the Vietnamese
   const before = showsBoth ? text(stored.vi, stored.en ?? '') : stored;
   const type = (typed: Json | undefined, undoGroup?: string): void => {
     if (language === 'en' && isTranslated(stored, kinds)) setReworded(true);

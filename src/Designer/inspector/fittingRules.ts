@@ -1,6 +1,9 @@
 import type { Rule } from '../api/vocabulary';
 
-/** The properties that take each kind of rule. Where kinds of steps differ, the type of the step is in front. */
+/**
+ * The properties that take each kind of rule. A property has the step type as a prefix where step types need different
+ * kinds.
+ */
 const propertiesOf: Readonly<Record<string, readonly string[]>> = {
   fraction: ['threshold', 'quorum', 'represented', 'support', 'fallback', 'needed', 'waits', 'Consultation.minimum'],
   count: ['minimum', 'minutes', 'minutesCombined', 'seatsMin', 'seatsMax', 'rounds', 'invitations'],
@@ -16,7 +19,7 @@ const propertiesOf: Readonly<Record<string, readonly string[]>> = {
 const SystemRule = /^(account|circle|correction|digest|figures|opening)\./;
 const VoteCountingRule = /^(vote|poll|quorum)\./;
 
-/** How the ids of the usual rules of a property begin. */
+/** The id prefix of the rules that are usual for a property. */
 function usualPrefixOf(path: string, type: string): string | undefined {
   if (/(quorum|represented)$/.test(path)) return 'quorum.';
   if (/(threshold|fallback)$/.test(path)) return type === 'Procedures.Poll' ? 'poll.' : 'vote.';

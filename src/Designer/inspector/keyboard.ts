@@ -160,7 +160,7 @@ export function keepFocus(panel: HTMLElement, leave: () => void): () => void {
   const onFocusOut = (event: FocusEvent): void => {
     if (event.relatedTarget instanceof Element) last = undefined;
   };
-  // a user who presses somewhere else has left the panel on purpose
+  // a user who clicks somewhere else has left the panel on purpose
   const onPointerDown = (event: PointerEvent): void => {
     if (last !== undefined && !(event.target instanceof Node && last.element.contains(event.target))) last = undefined;
   };

@@ -43,7 +43,7 @@ export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObj
   );
 }
 
-/** Cases that the daily job opens by itself. */
+/** Cases that the daily job opens automatically. */
 export function Daily({ edits }: { readonly edits: Edits }) {
   const { locked } = useInspector();
   const value = isObject(edits.value) ? edits.value : undefined;
@@ -84,7 +84,7 @@ export function Daily({ edits }: { readonly edits: Edits }) {
   );
 }
 
-/** Values that are computed in one place and named in many. */
+/** Edits the named values. Each is defined once, and other parts of the workflow refer to it by name. */
 export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) {
   const inspector = useInspector();
   const { locked, vocabulary } = inspector;

@@ -93,7 +93,7 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
   );
 }
 
-/** Edits the conditions that must hold before an outcome is taken. If one fails, the form shows its sentence at the field. */
+/** Edits the conditions that must hold before an outcome is taken. If one fails, the form shows its message at the field. */
 export function ChecksEditor({
   edits,
   name,
@@ -116,7 +116,7 @@ export function ChecksEditor({
         outcomes.every((outcome) => outcome.id !== id),
     )
     .map(({ id, label }) => ({ id, label: localise(label) }));
-  // a check of each row may name that row's columns in its sentence
+  // a check of each row may name that row's columns in its message
   const listOf = (check: JsonObject): string => stringOf(objectOf(check['that'])['each']);
   const sentenceOf = (check: JsonObject): string =>
     withFieldNames(localise(textOf(check)), withRow(paths, listOf(check)), vocabulary);
@@ -166,7 +166,7 @@ export function ChecksEditor({
   );
 }
 
-/** Changes of the register: what becomes of the subject, from which day. */
+/** Edits the changes that a step makes in the register: what happens to the subject, and from which day. */
 export function EffectsEditor({
   edits,
   name,
@@ -281,7 +281,7 @@ export function RecordValues({ record, edits }: { readonly record: string; reado
   );
 }
 
-/** One email for each row that has no answer yet. */
+/** Edits per-row reminders. A reminder sends one email for each row that has no answer yet. */
 export function RemindersEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const value = objectsOf(edits.value);
   const { paths } = useInspector();

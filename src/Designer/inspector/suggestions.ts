@@ -31,7 +31,7 @@ export const columnOption = ({ path, label }: KnownPath): Option => ({ id: path,
 export const columnOptions = (paths: Paths, list: string): readonly Option[] =>
   columnsOf(paths, list).map(columnOption);
 
-/** Where a form may show the sentence of a check: at a field, or at a column of the row that fails. */
+/** Where a form may show the message of a check: at a field, or at a column of the row that fails. */
 export const checkPlaces = ({ paths }: InspectorScope, checkedList: string): readonly Option[] => [
   ...[...paths.values()]
     .filter(({ group, path }) => (group === stepGroup || group === interruptGroup) && path !== 'outcome')
@@ -52,7 +52,7 @@ export function fieldOptions(field: JsonObject | undefined, inspector: Inspector
 export const notedRecordOf = (inspector: InspectorScope): string =>
   stringOf(objectOf(stepOf(inspector)['noted'])['record']);
 
-/** For the text properties of a step that hold an id; undefined for a plain text. */
+/** Suggests values for a text property of a step that holds an id. Returns undefined for plain text. */
 export function suggestionsFor(path: string, inspector: InspectorScope): readonly Option[] | undefined {
   const { vocabulary, paths } = inspector;
   switch (path.replace(/\[\d+\]/g, '')) {
@@ -74,7 +74,7 @@ export function suggestionsFor(path: string, inspector: InspectorScope): readonl
   }
 }
 
-/** The outcomes of the steps from which a paper is printed. Several steps may share an id under different names. */
+/** The outcomes of the steps from which a paper is printed. Outcomes of several steps may have the same id but different names. */
 export function paperOutcomes(
   paper: JsonObject,
   { paths, vocabulary }: InspectorScope,
@@ -98,7 +98,7 @@ export const paperDates = (paper: JsonObject, paths: Paths): readonly Option[] =
     .filter(({ path, type }) => (isDate(type) || type === 'any') && path !== 'eventDate' && !path.includes('.'))
     .map(columnOption);
 
-/** The texts of the steps from which a paper is printed: one of them may hold its number. */
+/** The short text fields of the steps from which a paper is printed. One of them may hold the paper's number. */
 export const paperNumbers = (paper: JsonObject, paths: Paths): readonly Option[] =>
   stringsOf(paper['of'])
     .flatMap((step) => columnsOf(paths, step))
@@ -109,7 +109,7 @@ export const paperNumbers = (paper: JsonObject, paths: Paths): readonly Option[]
 export const organisationOptions = (paths: Paths): readonly Option[] =>
   pathOptions(paths, 'organisation').filter(({ id }) => id.includes('.'));
 
-/** What may lapse: the lines of the dossier, and the papers that are printed or issued. */
+/** The papers that can lapse: the lines of the dossier, and the papers that are printed or issued. */
 export function papersOf(workflow: Workflow): readonly { readonly id: string; readonly label: string }[] {
   const { dossier, papers } = procedureOf(workflow);
   const issued = activitiesOf(workflow).map((step) => objectOf(step['document']));

@@ -103,7 +103,7 @@ export const mayGiveDate = ({ id, shape }: TermForm): boolean =>
 
 const freshLiterals = { value: '', yesNo: true, several: [] };
 
-/** The first value of a new term. A path that was chosen before becomes its first part. */
+/** The initial value of a new term. A path that was chosen before becomes its first operand. */
 export function initialTerm({ id, shape }: TermForm, before: Json | undefined): Json {
   const path = stringOf(before);
   const date = path || 'today';

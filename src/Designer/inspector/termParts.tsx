@@ -40,7 +40,7 @@ export function operand(term: Edits<JsonObject>, operator: string): Edits {
   return { ...edits, change: (value, undoGroup) => edits.change(value ?? '', undoGroup) };
 }
 
-/** The first value whose condition holds. */
+/** Edits a list of alternatives. The term takes the first value whose condition holds. */
 export function Alternatives({ label, edits }: ListProps) {
   const inspector = useInspector();
   return (
@@ -71,7 +71,7 @@ export function Alternatives({ label, edits }: ListProps) {
   );
 }
 
-/** The rows with which a list of a form begins. */
+/** Edits the fixed rows that prefill a list in a form. */
 export function FixedRows({ label, edits }: ListProps) {
   const inspector = useInspector();
   const columns = columnsOf(inspector.paths, inspector.list ?? '');
@@ -175,7 +175,7 @@ export const MembersTerm = ({ term }: TermProps) => (
   </>
 );
 
-/** The values that columns must have. They are computed outside the rows. */
+/** Edits the values that columns must equal. These values are computed for the case, not for each row. */
 function Equalities({ term, columns }: TermProps & { readonly columns: readonly KnownPath[] }) {
   return (
     <KeyedField

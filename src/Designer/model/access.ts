@@ -1,7 +1,7 @@
 import type { JsonObject } from './json';
 import { isObject, objectOf, stringsOf, withValueAt } from './json';
 
-/** The access settings (`circle`) are keyed by step id: `knows` gives extra access during a step, and `sees` limits its assignees. */
+/** The access settings (`circle`) are keyed by step id: `knows` gives extra access during a step, and `sees` limits what the step's assignees can read. */
 export function renameStepInAccess(procedure: JsonObject, from: string, to: string): JsonObject {
   const renamed = (id: string): string => (id === from ? to : id);
   let result = procedure;

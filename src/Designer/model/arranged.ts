@@ -2,7 +2,7 @@ import { objectOf, withValueAt } from './json';
 import type { Workflow } from './workflow';
 import { activitiesOf, positionOf } from './workflow';
 
-/** The automatic layout leaves a checksum of its positions. It tells whether another editor has moved a card since. */
+/** The automatic layout stores a checksum of its positions. The checksum shows whether another editor has moved a card since. */
 export function checksumOf(workflow: Workflow): number {
   const positions = activitiesOf(workflow).map(positionOf);
   return positions.reduce((sum, { x, y }) => sum + 31 * x + y, 0);

@@ -15,7 +15,7 @@ export interface Cipher {
 const ALGORITHM = 'AES-GCM';
 const IV_BYTES = 12;
 
-/** @param hexKey only the person's own pages carry it, and it is never stored apart from them */
+/** @param hexKey the key in hex. Only this person's pages contain it, and the browser never stores it separately. */
 export function cipherOf(hexKey: string): Cipher {
   let importing: Promise<CryptoKey> | undefined;
   const bytes = (): Uint8Array<ArrayBuffer> => Uint8Array.from(hexKey.match(/../g) ?? [], (hex) => parseInt(hex, 16));

@@ -7,7 +7,7 @@ import { inLanguage, plural } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, connectionsOf, labelOf, lineId, procedureOf } from './workflow';
 
-/** One thing that differs between two workflows, as a sentence; `step` when it is about one. */
+/** One difference between two workflows, as a sentence. `step` is set if the difference is about a step. */
 export interface Difference {
   readonly step: string | undefined;
   readonly text: Text;

@@ -3,7 +3,7 @@ import { objectOf, stringOf, withValueAt } from './json';
 import type { Workflow } from './workflow';
 import { activitiesOf, matterOf, procedureOf, withoutOverrides } from './workflow';
 
-/** The properties that the original installation put on a version. */
+/** These properties belong to the original version, so a copy leaves them out. */
 const versionProperties = new Set(['id', 'createdAt', 'publishedAt', 'isReadonly', 'isSystem', 'description']);
 
 /**

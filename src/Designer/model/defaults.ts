@@ -2,7 +2,7 @@ import type { Json, JsonObject } from './json';
 import { objectOf, deepEqual, stringOf } from './json';
 import type { Activity } from './workflow';
 
-/** Where a post usually is. Nothing is known of the office's own posts. */
+/** The level of organisation in which a post usually is. Undefined for an unknown post, such as one the office added. */
 export function placeOf(role: string): string | undefined {
   if (role.startsWith('provincial-')) return 'province';
   if (role === '' || role.startsWith('cell-')) return 'cell';
@@ -18,7 +18,7 @@ function usualFor(body: Json | undefined): JsonObject {
   return { who, threshold: typeof body === 'string' ? 'competence' : ofCommittee, quorum: 'quorum.committee' };
 }
 
-/** Gives a vote to another body. What was usual for the old body becomes what is usual for the new one. */
+/** Changes the body that votes. Settings that still have the old body's defaults get the new body's defaults. */
 export function withBody(vote: Activity, body: Json): Activity {
   const before = usualFor(vote['body']);
   const following = Object.entries(usualFor(body)).filter(([property]) => deepEqual(vote[property], before[property]));

@@ -7,7 +7,7 @@ import { text, textOf } from './text';
 import type { Workflow } from './workflow';
 import { activitiesOf, labelOf, procedureOf } from './workflow';
 
-/** The names of everything that refers to these steps or their fields. Lines do not count: they go with the step. */
+/** The names of everything that refers to these steps or their fields. Lines do not count, because they are removed with the step. */
 export function dependentsOf(workflow: Workflow, ids: readonly string[]): readonly Text[] {
   // a value refers to the step if a new id of the step would change it
   const refers = (value: Json | undefined): boolean =>

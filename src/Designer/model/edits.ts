@@ -22,7 +22,7 @@ import {
   withProcedure,
 } from './workflow';
 
-/** Every edit is `Workflow => Workflow`; the one given is never changed. */
+/** Every edit is `Workflow => Workflow`; it never changes its argument. */
 export type Edit = (workflow: Workflow) => Workflow;
 
 /** Distance between a step and the one drawn under it. */
@@ -181,7 +181,7 @@ export const remove =
     );
   };
 
-/** A phase outlives its first step: it then begins at the next one. */
+/** If the first step of a phase is removed, the phase begins at the next step. */
 function inheritingPhase(step: Activity, removed: ReadonlySet<string>, workflow: Workflow): Activity {
   if (phaseAt(step) !== undefined) return step;
   const starts = activitiesOf(workflow).filter(
@@ -293,7 +293,7 @@ export function readClip(words: string): Clip | undefined {
   }
 }
 
-/** Pastes a clip. Its steps get new ids, and their references to each other follow. Returns the new ids too. */
+/** Pastes a clip. Its steps get new ids, and their references to each other are updated. Returns the new ids too. */
 export function paste(
   workflow: Workflow,
   clip: Clip,
@@ -375,7 +375,7 @@ export function replaceStepId(value: Json, from: string, to: string, property = 
   return value;
 }
 
-/** Gives a step a new id, and updates every reference. Its Elsa name follows if it was derived from the old id. */
+/** Gives a step a new id, and updates every reference. Its Elsa name changes too if it was derived from the old id. */
 export const renameStep =
   (from: string, to: string): Edit =>
   (workflow) => {
@@ -395,7 +395,7 @@ export const renameStep =
     return withProcedure(whole, objectOf(replaceStepId(renameStepInAccess(procedureOf(whole), from, to), from, to)));
   };
 
-/** When an outcome, case or branch gets a new id, its line and its label follow. When it is removed, its line is removed too. */
+/** When an outcome, case or branch gets a new id, its line and its label move to the new id. When it is removed, its line is removed too. */
 export const portsFollow =
   (id: string, kinds: Kinds, edit: Edit): Edit =>
   (workflow) => {
@@ -433,7 +433,7 @@ export const portsFollow =
     );
   };
 
-/** Keeps Elsa's list of outcomes in line with the results of the end steps. Other entries of that list stay. */
+/** Keeps Elsa's list of outcomes in sync with the results of the end steps. Other entries of that list stay. */
 export const resultsFollow =
   (edit: Edit): Edit =>
   (workflow) => {

@@ -61,7 +61,7 @@ export const isSingleChoice = (type: string): boolean =>
 export const isMultipleChoice = (type: string): boolean =>
   fieldType(type).value === 'option' && fieldType(type).holdsMany;
 
-/** Follows the path of a column to give its total. */
+/** Append this to the path of a column to get the path of the column's total. */
 export const TotalSuffix = '-total';
 
 /** A column of money has a total unless the author says otherwise. */

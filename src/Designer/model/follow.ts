@@ -42,8 +42,8 @@ export const canBeCaseTitle = (field: JsonObject): boolean =>
   fieldType(field['type']).mayNameCase && field['private'] !== true && field['identity'] !== true;
 
 /**
- * Cases about one organisation would all have its name. So the first suitable field names them, until the author chooses another. The
- * title follows a field that gets a new id.
+ * Without a title, all cases about one organisation would have the same name. So the first suitable field becomes the
+ * title, until the author chooses another. If that field gets a new id, the title is updated.
  */
 const titleFollows = (before: Workflow, after: Workflow): Workflow => {
   const procedure = procedureOf(after);
@@ -92,7 +92,7 @@ export const withSubject =
   (subject: string): Edit =>
   (workflow) => {
     const procedure = procedureOf(workflow);
-    // the kinds that were offered are those of the old subject
+    // `start.for` lists kinds of the old subject, so it is removed
     const hasKinds = objectOf(procedure['start'])['for'] !== undefined;
     const next = { ...(hasKinds ? withValueAt(procedure, ['start', 'for'], undefined) : procedure), subject };
     return withProcedure(

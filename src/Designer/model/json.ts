@@ -1,4 +1,4 @@
-/** Parsed JSON. Our types name the properties that we know. The others are covered by the index, and survive every edit. */
+/** Parsed JSON. Our types name the properties that we know. The others are covered by the index signature, and survive every edit. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export interface JsonObject {
   readonly [property: string]: Json | undefined;
@@ -26,7 +26,7 @@ export function valueAt(value: Json | undefined, path: Path): Json | undefined {
   return at;
 }
 
-/** The same object with another value at the path; `undefined` takes the property (or the list's item) away. The order of properties is kept. */
+/** Returns a copy with a new value at the path. `undefined` removes the property or the list item. The order of properties is kept. */
 export function withValueAt<T extends Json | undefined>(value: T, path: Path, to: Json | undefined): T {
   return put(value, path, to) as T;
 }

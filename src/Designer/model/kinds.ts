@@ -49,7 +49,7 @@ export interface Option {
 
 /** How a step of a kind may end. */
 interface KindOutcome extends Option {
-  /** Where no line is drawn the case comes back to the step. */
+  /** If the outcome has no line, the case returns to the same step. */
   readonly returnsToItself: boolean;
   /** The outcome needs no line while another optional outcome has one. */
   readonly optional: boolean;
@@ -75,7 +75,7 @@ export interface Input {
   readonly fields: readonly Input[];
   /** The list in the vocabulary that holds the options that an office has added. */
   readonly vocabularyList: 'roles' | 'bodies' | 'connections' | undefined;
-  /** Items have an id and words of their own. */
+  /** Each item has its own id and label. */
   readonly isNamed: boolean;
   /** Set if the property is not about this case, but about each subject in a scope, or about a sub-case. */
   readonly scope: InputScope | undefined;
@@ -115,7 +115,7 @@ export interface StepKind {
   /** The parts in which such a step can be done. */
   readonly parts: readonly Option[];
   readonly inputs: readonly Input[];
-  /** The values that terms may read from every such step, in addition to its drawn fields. */
+  /** The values that terms may read from every such step, in addition to the fields of its form. */
   readonly paths: readonly StepOutput[];
   /** What a new step of the kind starts with. */
   readonly initial: JsonObject;
@@ -211,7 +211,7 @@ const describedInput = (ours: JsonObject, property: string): Input => ({
   scope: inputScopes.find((scope) => scope === ours['asks']),
 });
 
-/** The values that a drawn step produces, including those for each of its motions, results and so on. */
+/** The values that a step of a workflow produces, including those for each of its motions, results and so on. */
 export const outputsOf = (activity: Activity, kind: StepKind | undefined): readonly StepOutput[] =>
   (kind?.paths ?? []).flatMap((output) =>
     output.eachOf === ''
@@ -261,7 +261,7 @@ export const Overdue = 'overdue';
 
 const port = (kind: Port['kind'], id: string, label: Text, needsLine = true): Port => ({ kind, id, label, needsLine });
 
-/** The ports of a step as it is drawn, the straight path first. */
+/** The ports of a step. The port that leads straight on comes first. */
 export function portsOf(activity: Activity, kind: StepKind | undefined): readonly Port[] {
   switch (activity.type) {
     case 'Elsa.FlowDecision':
@@ -294,13 +294,13 @@ export function portsOf(activity: Activity, kind: StepKind | undefined): readonl
   ];
 }
 
-/** Words for the ports of a switch or a fork: `metadata.ports: { "<label>": {vi, en} }`; else the label itself. */
+/** The name of a port of a switch or a fork, from `metadata.ports: { "<label>": {vi, en} }`. Defaults to the label. */
 export function caseLabelOf(activity: Activity, label: string): Text {
   const named = objectOf(objectOf(activity.metadata)['ports'])[label];
   return named === undefined ? { vi: label } : textOf(named);
 }
 
-/** The drawn outcomes of a step. If none are drawn, or the kind fixes them, the kind's outcomes with any drawn properties. */
+/** The outcomes that the author defined. If there are none, or the kind fixes them: the kind's, with the author's changes. */
 export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObject[] {
   const stored = objectsOf(activity['outcomes']);
   if (kind.drawsOutcomes && stored.length > 0) return stored;
@@ -316,7 +316,7 @@ export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObj
   }));
 }
 
-/** The kind lets the case come back to the step by this outcome. */
+/** Whether the kind lets this outcome return the case to the same step. */
 export const returnsToItself = (kind: StepKind | undefined, outcome: string): boolean =>
   kind?.outcomes.some((kindOutcome) => kindOutcome.id === outcome && kindOutcome.returnsToItself) === true;
 
@@ -324,7 +324,7 @@ export const returnsToItself = (kind: StepKind | undefined, outcome: string): bo
 export const isOptional = (kind: StepKind | undefined, outcome: string): boolean =>
   kind?.outcomes.some((kindOutcome) => kindOutcome.id === outcome && kindOutcome.optional) === true;
 
-/** By this outcome the case is given back to whoever had it before, unless something else is drawn for it. */
+/** Whether this outcome returns the case to its previous assignee. It does not if the author set another action for it. */
 export const goesBack = (kind: StepKind | undefined, outcome: JsonObject): boolean =>
   stringsOf(outcome['returnsTo']).length === 0 &&
   outcome['suspendsUntil'] === undefined &&

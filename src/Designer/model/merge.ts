@@ -75,7 +75,7 @@ export function mergeDrafts(
   const renamed = base === undefined ? new Map<string, string>() : renameDuplicates(base, localDraft, theirs);
   const mine = [...renamed].reduce((workflow, [from, to]) => renameStep(from, to)(workflow), localDraft);
   const conflicts: Conflict[] = [];
-  // positions that a person chose go before those of the automatic layout
+  // positions that a person chose have priority over those of the automatic layout
   const layoutSide: Side =
     storedChecksumOf(mine) !== undefined && storedChecksumOf(theirs) === undefined ? 'theirs' : 'mine';
   const resolveConflict = (path: readonly string[], ours: Json | undefined, other: Json | undefined): Side => {
@@ -262,7 +262,7 @@ function keysOf(list: Json | undefined): readonly string[] | undefined {
 const itemOf = (list: Json | undefined, key: string): Json | undefined =>
   isList(list) ? list.find((item) => keyOf(item) === key) : undefined;
 
-/** Lists the items of both sides, in the order of the side that reordered them. An item of the other side stays behind its predecessor. */
+/** Lists the items of both sides, in the order of the side that reordered them. An item of the other side stays after its predecessor. */
 function inOrder(was: readonly string[], mine: readonly string[], theirs: readonly string[]): readonly string[] {
   const untouched = deepEqual(
     mine.filter((id) => was.includes(id)),

@@ -8,7 +8,7 @@ import type { Activity } from './workflow';
 const textsIn = (value: Json | undefined): readonly Text[] =>
   isObject(value) ? [textOf(value), ...Object.values(value).flatMap(textsIn)] : listOf(value).flatMap(textsIn);
 
-/** Whether these are still the words that a new step came with. */
+/** Whether this is still one of the default texts of a new step. */
 const isDefault = (name: Text, kinds: Kinds): boolean =>
   [...kinds.values()]
     .flatMap((kind) => [kind.name, ...kind.outcomes.map((outcome) => outcome.label), ...textsIn(kind.initial)])
@@ -18,7 +18,7 @@ const isDefault = (name: Text, kinds: Kinds): boolean =>
 export const isTranslated = (name: Text, kinds: Kinds): boolean =>
   name.en !== undefined && name.en !== name.vi && !isDefault(name, kinds);
 
-/** A text after somebody has typed it in their language. Every reader sees it, unless they have a translation. */
+/** Applies what somebody typed. If the text is translated, only their language changes. Otherwise both languages show it. */
 export function retyped(before: Text, typed: string, language: Language, kinds: Kinds): Text {
   if (isTranslated(before, kinds)) return { ...before, [language]: typed };
   return language === 'en' ? text(typed, typed) : text(typed);

@@ -20,7 +20,7 @@ const targetsOf = (workflow: Workflow, step: string): readonly string[] =>
     .filter((line) => line.source.activity === step && portOf(line) !== 'overdue')
     .map((line) => line.target.activity);
 
-/** The steps to which lines lead from the first ones, nearest first. The search enters a border, and goes no further. */
+/** The steps that can be reached from `first`, nearest first. The search includes a border step, but stops there. */
 function stepsFrom(
   workflow: Workflow,
   first: readonly string[],
@@ -43,7 +43,7 @@ export function joinOf(workflow: Workflow, fork: string): string | undefined {
   return reached.length < 2 ? undefined : [...(reached[0] ?? [])].find(isCommonJoin);
 }
 
-/** The branches of a fork that lead straight to a join. They wait for their steps. */
+/** The branches of a fork that lead straight to a join. They have no steps yet. */
 export const emptyBranchesOf = (workflow: Workflow, step: Activity, kinds: Kinds): readonly Outlet[] =>
   step.type === Fork
     ? branchesOf(step, kinds).filter((branch) => activityOf(workflow, targetOf(workflow, branch) ?? '')?.type === Join)

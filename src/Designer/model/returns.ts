@@ -8,13 +8,13 @@ import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, portOf, unwrapped } from './workflow';
 
 /**
- * The last human step on each path to a step. Several people had the case at once before a join, so the search ends there. Only if it
- * finds nothing else, it goes on before the join's fork.
+ * The last human step on each path to a step. The search stops at a join, because several people had the case at once
+ * before it. If that finds nothing, a second search skips the parallel branches and continues before their fork.
  */
 export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): readonly string[] {
   const search = (passesJoins: boolean): readonly string[] => {
     const before = new Set<string>();
-    // for each step that was reached: how many joins were passed, and their forks not yet
+    // for each step that was reached: the number of passed joins whose fork is not reached yet
     const seen = new Map([[step, 0]]);
     for (const [at, joins] of seen) {
       for (const line of connectionsOf(workflow)) {
@@ -72,7 +72,7 @@ export function returnsOf(
   return [...explicit, ...implicit, ...(reroute ? [{ port: 'rerouted', to: reroute }] : [])];
 }
 
-/** Lets an approval return the case to the nearest earlier step that has a form, because only there can somebody put it right. */
+/** Lets an approval return the case to the nearest earlier step that has a form, because only there can somebody correct the case. */
 export const returningToForm =
   (id: string, kinds: Kinds): Edit =>
   (workflow) => {

@@ -92,7 +92,7 @@ export const removeAndReconnect =
     }, remove(ids)(workflow));
   };
 
-/** Puts a loose step, with the steps that follow it, between an outcome and its target. */
+/** Puts an unconnected step, with the steps that follow it, between an outcome and its target. */
 export const spliceIn =
   (first: string, at: Outlet, kinds: Kinds): Edit =>
   (workflow) => {

@@ -43,7 +43,7 @@ export function parseNumber(typed: string, language: Language, isWhole = false):
   return group !== undefined && decimals.length < GroupLength ? number : 'Unclear';
 }
 
-/** Gives nothing for a text that is no number, or that could be two different numbers. */
+/** Returns undefined for a text that is not a number, or that could be two different numbers. */
 export function readNumber(typed: string, language: Language, isWhole = false): number | undefined {
   const read = parseNumber(typed, language, isWhole);
   return typeof read === 'number' ? read : undefined;

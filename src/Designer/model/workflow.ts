@@ -3,7 +3,7 @@ import { objectOf, objectsOf, stringOf, withValueAt } from './json';
 import type { Text } from './text';
 import { textIn, textOf } from './text';
 
-/** A procedure as drawn: an Elsa 3 workflow definition, kept whole. What we do not know stays as it is. */
+/** The workflow of a procedure: a complete Elsa 3 workflow definition. Unknown properties are preserved. */
 export interface Workflow {
   readonly id: string;
   readonly definitionId: string;

@@ -17,7 +17,7 @@ export type Row =
       readonly number: string;
       /** The next step on the same path. */
       readonly next: string | undefined;
-      /** For a lettered step: the line by which its branch leaves the main path. */
+      /** For a step on a side path: the line by which that path leaves the main path. */
       readonly branch: { readonly from: string; readonly to: string } | undefined;
       readonly hasChildren: boolean;
     }
@@ -183,7 +183,7 @@ function mainEndOf(workflow: Workflow): string | undefined {
   return (ends.find((step) => (unwrapped(step['result']) ?? step.id) === result) ?? ends[0])?.id;
 }
 
-/** The first step that every branch comes to; a branch may lead straight to it. */
+/** The first step that every branch reaches; a branch may lead straight to it. */
 function mergePoint(
   workflow: Workflow,
   starts: readonly (string | undefined)[],

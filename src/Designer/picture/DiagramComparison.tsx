@@ -38,7 +38,7 @@ export function DiagramComparison({
   );
 }
 
-/** Steps that were added, taken away or changed, for both diagrams. */
+/** Steps that were added, removed or changed, for both diagrams. */
 function marksOf(
   before: Workflow,
   after: Workflow,
@@ -67,7 +67,7 @@ function marksOf(
     (id: string): [string, Mark] => [id, { tone, note }];
   const removed = [...old.keys()].filter((id) => !now.has(id));
   const added = [...now.keys()].filter((id) => !old.has(id));
-  // both diagrams have the step before an added or removed one
+  // the step before an added or removed step is in both diagrams, so both can scroll to it
   const isInBoth = (id: string): boolean => old.has(id) && now.has(id);
   const leadingThere = [...connectionsOf(before), ...connectionsOf(after)].find(
     (line) => isInBoth(line.source.activity) && !isInBoth(line.target.activity),

@@ -9,7 +9,7 @@ import type { Activity, Point, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, lineId, portOf } from '../model/workflow';
 import { phasesOf } from '../phases/order';
 
-/** The room that a step gets in Elsa Studio and in a BPMN tool. */
+/** The space that a step gets in Elsa Studio and in a BPMN tool. */
 export const StepSize = { width: 260, height: 104 };
 
 const Options: LayoutOptions = {
@@ -18,9 +18,9 @@ const Options: LayoutOptions = {
   'elk.separateConnectedComponents': 'false',
   // phases are below each other
   'elk.partitioning.activate': 'true',
-  // only a line to an earlier number runs upwards
+  // a line runs upwards only if it leads to a step with a lower number
   'elk.layered.cycleBreaking.strategy': 'MODEL_ORDER',
-  // beside a step of the main path, lettered steps are to the right
+  // the steps of side paths are placed to the right of the main path
   'elk.layered.crossingMinimization.semiInteractive': 'true',
   'elk.layered.nodePlacement.favorStraightEdges': 'false',
   'elk.spacing.nodeNode': '56',
@@ -95,7 +95,7 @@ function nodeOf(id: string, exits: readonly Port[], phase: number, column: numbe
   };
 }
 
-/** Heavy edges that are never drawn. They pull the middles of these cards onto one vertical line. */
+/** Edges with a high priority that are never drawn. They pull the centres of these cards onto one vertical line. */
 const spineOf = (steps: readonly string[]): ElkExtendedEdge[] =>
   steps
     .slice(1)
@@ -106,7 +106,7 @@ const spineOf = (steps: readonly string[]): ElkExtendedEdge[] =>
       layoutOptions: { 'elk.layered.priority.straightness': '1000' },
     }));
 
-/** Lets ELK find the positions and bends that the file keeps for other tools. The first step comes to the origin. */
+/** Lets ELK find the positions and bends that the file keeps for other tools. The first step is placed at (0, 0). */
 export async function layout(graph: ElkNode): Promise<Edit> {
   const { elk } = await import('./elkWorker');
   const { children = [], edges = [] }: ElkNode = await elk.layout(graph);

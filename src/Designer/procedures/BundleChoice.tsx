@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { Bundled, BundleItem } from '../api/bundles';
 import { t } from '../words/locale';
 
-/** Only these items are ticked at first, so an import replaces nothing unasked. */
+/** Only these items are ticked at first, so an import replaces nothing unless the user chooses it. */
 export const isHarmless = (item: BundleItem): boolean => !item.exists && !item.fault && !item.warning;
 
 interface Choosing {

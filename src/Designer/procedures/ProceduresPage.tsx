@@ -34,6 +34,7 @@ export function ProceduresPage() {
   const [notice, setNotice] = useState<{
     readonly words: string;
     readonly isError: boolean;
+    /** The id of a retired procedure. The notice offers to close its open cases. */
     readonly closes?: string;
   }>();
   const file = useRef<HTMLInputElement>(null);

@@ -57,7 +57,7 @@ async function readBpmn(xml: string, fileName: string, context: ImportContext): 
   };
 }
 
-/** Steps of another BPMN tool come without a place on our canvas. */
+/** Steps from another BPMN tool have no position on our canvas, so the automatic layout places them. */
 async function withPositions(workflow: Workflow, { kinds, vocabulary }: ImportContext): Promise<Workflow> {
   if (activitiesOf(workflow).every((step) => step.metadata?.['designer'] !== undefined)) return workflow;
   const arrange = await layout(graphOf(workflow, { kinds, vocabulary: await vocabulary() }));

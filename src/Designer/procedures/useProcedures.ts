@@ -10,7 +10,7 @@ export interface ListedProcedure extends Summary {
   readonly published: number | undefined;
   readonly running: number | undefined;
   readonly off: boolean;
-  /** It was in use once and is no more. */ readonly retired: boolean;
+  /** The procedure was published once, but is no longer in use. */ readonly retired: boolean;
 }
 
 /** Loads the procedures. The count of running cases is filled in for each one as it arrives. */

@@ -4,7 +4,7 @@ import { restoreVersion } from '../api/publishing';
 import { ErrorLine, errorMessageOf } from '../controls/states';
 import { t } from '../words/locale';
 
-/** Cases move only with a publication. So this makes the version in use a draft again, unless somebody has begun one meanwhile. */
+/** Offers to migrate cases after publishing. Migration needs a publication, so this restores the version in use as a draft, unless somebody has started a draft meanwhile. */
 export function MoveLater({
   id,
   version,

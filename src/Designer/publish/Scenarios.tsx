@@ -5,7 +5,7 @@ import { Icon } from '../icons/Icon';
 import { plural } from '../model/text';
 import { t, localise } from '../words/locale';
 
-/** Shows which scenarios fail under the draft, and updates them where the change was meant. */
+/** Shows which scenarios fail under the draft, and lets the user update them if the change is intended. */
 export function Scenarios({
   report,
   update,

@@ -6,7 +6,7 @@ export const groupKey = ({ version, step }: CaseGroup): string => `${version} ${
 export const stayingIn = ({ passed, obstacles }: CaseGroup): number =>
   [...Object.values(passed ?? {}), ...Object.values(obstacles ?? {})].reduce((sum, count) => sum + count, 0);
 
-/** The groups that move, the number of their cases that can, and the removed steps that have no replacement yet. */
+/** The groups that move, how many of their cases can move, and the removed steps that have no replacement yet. */
 export function chosenMoves(
   groups: readonly CaseGroup[],
   chosen: ReadonlySet<string>,

@@ -3,7 +3,7 @@ import type { Finding, Rehearsal } from '../api/publishing';
 import { rehearse } from '../api/publishing';
 import { errorMessageOf } from '../controls/states';
 
-/** A new case in one place. It has no answer until the host has run it. */
+/** One part of a rehearsal: a new case in one organisation. It has no answer until the host has run it. */
 export interface Part {
   readonly answer: Rehearsal | undefined;
 }
@@ -47,7 +47,7 @@ export const unreachedIn = (parts: readonly Part[]): readonly string[] =>
     parts.every((part) => part.answer?.unreached.includes(outcome) !== false),
   );
 
-/** The new and changed steps that no part has come to. */
+/** The new and changed steps that no part has reached. */
 export const unreachedChangesIn = (parts: readonly Part[]): readonly string[] =>
   (parts[0]?.answer?.unreachedChanges ?? []).filter((step) =>
     parts.every((part) => part.answer?.unreachedChanges.includes(step) !== false),

@@ -171,7 +171,7 @@ function SingleControl({ field, value, change, attributes }: InputProps & { read
   }
 }
 
-/** One number, or one for each line that the example has. */
+/** Shows one input for the total points, or one for each scoring line of the current value. */
 function Points({ value, change, attributes }: InputProps) {
   const given = objectOf(objectOf(value)['given']);
   const lines = Object.keys(given).filter((line) => line !== 'total');

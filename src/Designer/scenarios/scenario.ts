@@ -4,11 +4,11 @@ import { objectOf, objectsOf, stringOf } from '../model/json';
 import type { Text } from '../model/text';
 import { plural, text } from '../model/text';
 
-/** A scenario that begins on a day in the built-in scene; its first step opens the case. */
+/** A scenario that begins on the given date, in the sample organisation. Its first step opens the case. */
 export const newScenario = (clock: string): Scenario => ({ given: { clock }, steps: [{ do: 'open' }] });
 
 const keyOf = (id: string) => `designer:story:${id}`;
-/** The simulator opens with the scenario that was kept last. */
+/** The simulator opens with the scenario that was stored here last. */
 export const rememberScenario = (id: string, scenario: Scenario): void =>
   sessionStorage.setItem(keyOf(id), JSON.stringify(scenario));
 
@@ -141,7 +141,7 @@ const workingDaysOf = (step: ScenarioStep): number =>
   typeof step['workingDays'] === 'number' ? step['workingDays'] : 1;
 const displayDate = (iso: string): string => iso.split('-').reverse().join('/');
 
-/** Compares the drawn branches ("id:port") with those that the scenarios have taken. */
+/** Compares the branches of the workflow ("id:port") with those that the scenarios have taken. */
 export function branchCoverage(
   ports: readonly string[],
   covered: Readonly<Record<string, number>>,

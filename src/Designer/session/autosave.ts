@@ -102,7 +102,7 @@ export function autosave({
   let mergeBase: MergeBase | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
   let isBaseStored = false;
   let pending: Workflow | undefined;
-  /** This draft was sent without an answer, so it may be saved. It is sent again before newer edits, and the host recognises it. */
+  /** This draft was sent but got no response, so the host may have saved it. It is sent again before newer edits, and the host recognises it. */
   let unanswered: Workflow | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let running: Promise<boolean> | undefined;

@@ -43,7 +43,7 @@ import { workflowOf } from './session';
 export interface EditActions {
   /** Adds a step at an outcome, or else at the selection. Returns its id. */
   readonly addStep: (type: string, at?: Outlet) => string | undefined;
-  /** Adds the form with which somebody asks for something. Returns its id. */
+  /** Adds a "Request" step: an intake form that the requester fills in. Returns its id. */
   readonly addRequest: () => string | undefined;
   readonly moveStep: (step: string, to: Outlet) => void;
   readonly connectTo: (from: Outlet, to: string) => void;
@@ -59,7 +59,7 @@ export interface EditActions {
   readonly portsOfStep: (id: string) => readonly Port[];
 }
 
-/** A menu may not read the clipboard, and a page without HTTPS may not write it. So the tab keeps a copy. */
+/** A menu item cannot read the clipboard, and a page without HTTPS cannot write it. So the tab keeps a copy. */
 const ClipKey = 'designer:clip';
 
 const renamed = (kind: StepKind | undefined, name: Text): StepKind | undefined => kind && { ...kind, name };

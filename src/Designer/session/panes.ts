@@ -46,7 +46,7 @@ export function focusNextPane(direction: 1 | -1, step: string | undefined): void
   } else focusStep(step);
 }
 
-/** A click on a card moves no focus by itself. Ctrl+C, Ctrl+V and Del would still go to the last field. */
+/** A click on a card does not move the focus. Without this, Ctrl+C, Ctrl+V and Del would still go to the last field. */
 export function blurInspector(): void {
   const focused = document.activeElement;
   if (focused instanceof HTMLElement && inspectorPane()?.contains(focused) === true) focused.blur();

@@ -30,7 +30,7 @@ export function indexProblems(problems: readonly Problem[], english = false): Pr
 export const worstOf = (problems: readonly Problem[]): 'error' | 'warning' | undefined =>
   problems.some((problem) => problem.severity === 'error') ? 'error' : problems.length > 0 ? 'warning' : undefined;
 
-/** One cut line makes many steps unreachable, so the list shows the problems of one check together. */
+/** One deleted line makes many steps unreachable, so the list shows the problems of one check together. */
 export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, readonly Problem[]> {
   const groups = new Map<string, readonly Problem[]>();
   for (const problem of problems) {
@@ -40,20 +40,20 @@ export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, reado
   return groups;
 }
 
-/** The diagram shows these by its lines and free outcomes. */
+/** These problems are already visible in the diagram, as missing lines and unconnected outcomes. */
 const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end']);
 
 const needsFilling = ({ severity, check }: Problem): boolean =>
   severity === 'error' ? !evidentChecks.has(check ?? '') : check === 'unfinished-step';
 
-/** The problem that a step's card spells out. */
+/** The problem whose text is shown on a step's card. */
 export const errorToFillIn = (problemIndex: ProblemIndex, step: string): Problem | undefined =>
   problemIndex.byStep.get(step)?.find(needsFilling);
 
 /** Every draft has these until its main path is complete. */
 const checksOfUnfinishedPath = new Set(['unconnected-outcome', 'no-way-to-an-end']);
 
-/** The problems to mark on the cards. What the author is just about to do is not yet marked as an error. The list still has them all. */
+/** The problems to mark on the cards. Errors of the step just added, and of an unfinished main path, are not marked yet. The list still has them all. */
 export function problemsToMark(
   index: ProblemIndex,
   justAdded: string | undefined,

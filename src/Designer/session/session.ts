@@ -48,7 +48,8 @@ export interface Session {
   /** Replaces the whole workflow, for example by a restored version or another person's draft. Undo brings the old one back. */
   readonly replace: (workflow: Workflow, announcement: string) => void;
   /**
-   * Merges another person's changes into every undo step, so undo takes back only our own work. Then it adds each workflow of `after` as
+   * Merges another person's changes into every undo step, so undo reverses only our own work. Then it adds each
+   * workflow of `after` as
    * a step. A selected step stays selected, even under a new id.
    */
   readonly join: (
@@ -84,7 +85,7 @@ export function sessionOf(
     for (const listener of listeners) listener();
   };
 
-  // a screen reader speaks when the words change
+  // a screen reader speaks only when the text changes, so a repeated text gets an invisible character
   const forceAnnouncement = (announcement: string): string =>
     announcement === state.announcement ? `${announcement}\u200B` : announcement;
 

@@ -32,7 +32,7 @@ interface Opened {
   readonly versions: readonly Version[];
 }
 
-/** The rehearsal's “Show me” opens these. */
+/** The “Show me” button of the rehearsal can open these tabs through the URL hash. */
 const linkedTabs = ['papers', 'history'] as const;
 
 async function open(id: string): Promise<Opened> {

@@ -66,7 +66,7 @@ export const relatedCasePaths = (workflow: Workflow, vocabulary: Vocabulary): re
     knownPath('campaign.name', t('Tên đợt công tác', 'Campaign name'), group, 'text'),
     ...objectsOf(procedureOf(workflow)['related']).flatMap((related, _, all) => {
       const id = stringOf(related['id']);
-      // several questions about one procedure are told apart by a number
+      // if several entries refer to the same procedure, each name gets a number
       const alike = all.filter((other) => other['procedure'] === related['procedure']);
       const name = relatedName(related, vocabulary) + (alike.length > 1 ? ` (${alike.indexOf(related) + 1})` : '');
       return [

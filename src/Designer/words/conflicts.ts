@@ -155,7 +155,7 @@ function labelsAlong(value: Json | undefined, path: readonly string[]): readonly
   return [...(name === '' ? [] : [name]), ...labelsAlong(next, rest)];
 }
 
-/** Puts a value into words. */
+/** Describes a value as readable text. */
 function describeValue(
   value: Json | undefined,
   editor: Editor | undefined,

@@ -64,7 +64,7 @@ export const unitLabels: Readonly<Record<string, Text>> = {
   years: { vi: 'năm', en: 'years' },
 };
 
-/** Gives a length such as "15 ngày làm việc". Of several lengths, it gives the usual one. */
+/** Describes a duration, such as "15 ngày làm việc". From a list, it takes the one without a condition, or else the first. */
 export function describeDuration(value: Json | undefined): string {
   const length = isList(value)
     ? (objectsOf(value).find((length) => length['when'] === undefined) ?? objectsOf(value)[0])

@@ -6,7 +6,7 @@ import { unwrapped } from '../model/workflow';
 import { labelFor, describeDuration, describeRule } from './describe';
 import { localise } from './locale';
 
-/** The names of the posts, fields, options and outcomes inside a step, with its rule values and lengths. */
+/** The names of the posts, fields, options and outcomes inside a step, with its rule values and durations. */
 export function keywordsOf(content: Json | undefined, vocabulary: Vocabulary): string {
   const value = unwrapped(content);
   if (isList(value)) return value.map((item) => keywordsOf(item, vocabulary)).join(' ');

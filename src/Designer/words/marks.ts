@@ -9,7 +9,7 @@ const MergeField = /\{([^{}\s]+)\}/g;
 
 type Named = Pick<KnownPath, 'path' | 'label' | 'group'>;
 
-/** A name for each path. Fields of one name are told apart by their group, and then by a number. */
+/** A name for each path. Fields with the same name get their group added, and then a number if needed. */
 export function distinctNames(fields: readonly Named[]): ReadonlyMap<string, string> {
   const firstOfLabel = new Map(fields.toReversed().map(({ label, path }) => [label, path]));
   const shared = new Set(
@@ -56,7 +56,7 @@ function marksOfPaths(known: readonly string[], { paths, vocabulary }: Names): M
   ]);
 }
 
-/** The file has paths, so a field may be renamed. People read and type names. */
+/** Replaces paths with names, which people read and type. The file stores paths, so that a field can be renamed. */
 export const shownText = (stored: string, marks: Marks): string =>
   stored.replace(MergeField, (whole, path: string) => marks.get(path) ?? whole);
 

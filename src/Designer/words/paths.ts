@@ -19,11 +19,11 @@ export interface KnownPath {
 }
 export type Paths = ReadonlyMap<string, KnownPath>;
 
-/** Where a sentence finds the names of paths, rules and options. */
+/** The names of paths, rules and options, for describing terms and conditions. */
 export interface Names {
   readonly paths: Paths;
   readonly vocabulary: Vocabulary;
-  /** Inside a question about rows: the path of their list. */
+  /** Inside a condition on rows: the path of their list. */
   readonly rows?: string;
   /** The names of the fixed values that a term may give. */
   readonly options?: readonly Option[] | undefined;
@@ -88,7 +88,7 @@ export const formColumns = (paths: Paths): readonly KnownPath[] => [
   unlisted('name', t('Họ và tên', 'Name')),
 ];
 
-/** The system's lists of ids. A condition asks about their items as about those of a multiple choice. */
+/** The system's lists of ids. A condition treats their items like the items of a multiple choice. */
 export const idLists: readonly string[] = ['subject.marks', 'organisation.flags'];
 
 /** The columns of a list, by their bare ids. If those of a named value are unknown, the forms' columns are used. */
@@ -116,7 +116,7 @@ export const withPaths = (paths: Paths, more: readonly KnownPath[]): Paths =>
 
 /** The paths as a row of a list sees them: its columns, with or without "row." in front. */
 export function withRow(paths: Paths, list: string): Paths {
-  // a step and its list may have one id, so a column with a dot never hides a known path
+  // a step and its list may have the same id, so a column with a dot never hides a known path
   const columns = columnsOf(paths, list)
     .filter((column) => !(column.path.includes('.') && paths.has(column.path)))
     .toReversed();
@@ -132,7 +132,7 @@ export function withRow(paths: Paths, list: string): Paths {
 export const describeMergeField = (name: string, paths: Paths, vocabulary: Vocabulary): string =>
   name.startsWith('rule.') ? describeRule(vocabulary, name.slice('rule.'.length)) : describePath(name, paths);
 
-/** A text with its merge fields in words: "Hồ sơ [Số hồ sơ]". */
+/** Replaces the merge fields of a text with their names: "Hồ sơ [Số hồ sơ]". */
 export const withFieldNames = (text: string, paths: Paths, vocabulary: Vocabulary): string =>
   text.replace(/\{([^{}\s]+)\}/g, (_, name: string) => `[${describeMergeField(name, paths, vocabulary)}]`);
 

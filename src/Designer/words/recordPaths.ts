@@ -48,7 +48,7 @@ export const recordColumns = (kind: string, vocabulary: Vocabulary): readonly Kn
   ...commonColumns,
 ];
 
-/** The record for which an opening has opened the case. */
+/** The paths of the record for which the case was opened automatically (see `start.openings`). */
 export function openedRecordPaths(procedure: JsonObject, vocabulary: Vocabulary): readonly KnownPath[] {
   const kinds = objectsOf(objectOf(procedure['start'])['openings']).map((opening) => stringOf(opening['records']));
   return kinds.filter(Boolean).flatMap((kind) => {

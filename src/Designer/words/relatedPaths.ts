@@ -9,7 +9,7 @@ import { describePath, unlisted } from './paths';
 import { t, localise } from './locale';
 import { relatedName } from './unlistedPaths';
 
-/** What a workflow may ask about the steps of related cases. The names come from their own workflow. */
+/** The paths that a workflow may read from the steps of related cases. The names come from their own workflow. */
 export function relatedPaths(
   related: JsonObject,
   workflows: readonly Workflow[],

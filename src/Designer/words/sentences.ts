@@ -42,7 +42,7 @@ export function stepSummary(activity: Activity, vocabulary: Vocabulary, workflow
   }
 }
 
-/** A term in words, for cards and the outline. */
+/** Describes a term as readable text, for cards and the outline. */
 export function describeTerm(term: Json | undefined, names: Names): string {
   if (typeof term === 'string')
     return columnAt(names.rows, term, names.paths)?.label ?? describePath(term, names.paths);
@@ -102,7 +102,7 @@ const describeEqualities = (wanted: JsonObject, columns: readonly KnownPath[], n
     .filter(({ path }) => wanted[path] !== undefined)
     .map(({ path, label, options }) => label + t(' là ', ' is ') + describeTerm(wanted[path], { ...names, options }));
 
-/** A question about rows already begins with "có". */
+/** Joins filters after "có" (with). A condition on rows already begins with "có", so the word is not repeated. */
 const describeFilters = (filters: readonly string[]): string =>
   filters.length === 0 ? '' : t(' có ', ' with ') + filters.join(t(' và ', ' and ')).replace(/^có /, '');
 
@@ -134,7 +134,7 @@ function describeRows(term: JsonObject, names: Names): string | undefined {
   return term['of'] === undefined ? rows : describeTerm(term['of'], inRow) + t(' của ', ' of ') + rows;
 }
 
-/** How each computation reads, given its parts in words. */
+/** The text for each operator. Each function receives the descriptions of the operands. */
 const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   field: (path) => path,
   plain: (number) => number,

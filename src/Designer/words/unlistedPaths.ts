@@ -30,13 +30,13 @@ export function stepDayPaths(step: Activity, workflow: Workflow): readonly Known
   return hasField ? [unlisted('doneOn', t('Ngày thực hiện', 'Date of this step'), stepGroup)] : [];
 }
 
-/** These rows of an election have the member, although the kind lists only the columns that are printed. */
+/** These rows of an election have a `member` column, although the kind lists only the columns that are printed. */
 const candidatePaths = (election: Activity): readonly KnownPath[] =>
   ['names', 'ahead', 'counted'].map((rows) =>
     unlisted(`${election.id}.${rows}.member`, t('Đảng viên', 'Member'), localise(labelOf(election))),
   );
 
-/** The milestones of the campaigns that open a procedure. If none does yet, those of all campaigns. */
+/** The milestones of the campaigns that open a procedure. If no campaign opens it yet, those of all campaigns. */
 function milestonesOf(procedure: string, vocabulary: Vocabulary): readonly Option[] {
   const all = vocabulary.builtIn?.values['campaignMilestone'] ?? [];
   const specific = all.filter(({ id }) => id.startsWith(`${procedure}.`));

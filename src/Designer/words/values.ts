@@ -38,7 +38,7 @@ const distinct = (options: readonly Option[]): readonly Option[] =>
 export const gradesOf = (rule: string, vocabulary: Vocabulary): readonly Option[] =>
   ruleOf(vocabulary, rule)?.grades ?? [];
 
-/** What a field may be compared with. */
+/** The options with which a condition can compare a field. */
 export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: Names): readonly Option[] {
   if (objectOf(field)['rule'] === 'rating.order') return ratingOrders;
   const latest = stringsOf(objectOf(field)['latest']);
@@ -72,7 +72,7 @@ export function optionsOfResults(term: Json | undefined, names: Names): readonly
   return options.length === ids.length ? options : [];
 }
 
-/** Words of the competence table and of rules that have no name there. */
+/** Labels for the ids that the competence table and the rules use without a label. */
 const unnamedValues: readonly Option[] = [
   { id: 'above', label: text('Cấp trên', 'Higher level') },
   { id: 'own', label: text('Thuộc cấp mình', 'At its own level') },
@@ -86,7 +86,7 @@ const unnamedValues: readonly Option[] = [
   { id: 'brought', label: text('Mang từ nơi khác đến', 'Brought from elsewhere') },
 ];
 
-/** The options, with a name for each fixed value that they lack: that of another option with the same id. */
+/** Adds an option for each fixed value that has none. Its label comes from any known option with the same id. */
 export function withNamesFor(
   value: Json | undefined,
   options: readonly Option[],

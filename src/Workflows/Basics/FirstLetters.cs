@@ -1,6 +1,8 @@
 namespace Procedures;
 
-/// <summary>Fits a label into a sentence, or to its start. An empty text stays empty.</summary>
+/// <summary>
+/// Changes the case of a label's first letter, for use inside a sentence or at its start. An empty text stays empty.
+/// </summary>
 public static class FirstLetters
 {
     public static string LowerFirst(this string text) =>

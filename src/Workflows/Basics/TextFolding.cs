@@ -4,8 +4,8 @@ namespace Procedures;
 
 /// <summary>
 /// The search form of a text: "Nguyễn  Đức" → "nguyen duc", "Y-Krŭng H’Ƀrơi" → "y krung h broi". It needs only an ordinary keyboard.
-/// Diacritics and strokes are dropped, and letters become lower case. An apostrophe, or a hyphen between two letters, parts words
-/// as a space does. It is stored in one column and searched with LIKE for each word.
+/// Diacritics and strokes are dropped, and letters become lower case. An apostrophe, or a hyphen between two letters,
+/// separates words as a space does. It is stored in one column and searched with LIKE for each word.
 /// </summary>
 public static class TextFolding
 {

@@ -27,7 +27,8 @@ public static partial class TypedNumber
     private const int GroupLength = 3;
 
     /// <summary>
-    /// Returns null for a text that is no number, or that could be two different numbers. "500,000" is half a million in English.
+    /// Returns null for a text that is not a number, or that could be two different numbers. "500,000" is half a
+    /// million in English.
     /// In Vietnamese it could also be 500, so it is not read.
     /// </summary>
     /// <param name="isWhole">the number has no decimals, so it reads the same in both languages</param>

@@ -21,8 +21,8 @@ public sealed record Campaign
     public ImmutableArray<Opens> Opens { get; init; } = [];
 
     /// <summary>
-    /// Whether units of several levels launch it for the same subjects. It then counts the cases that exist already, and
-    /// is not launched below a unit whose campaign covers them.
+    /// Whether units at several levels may launch the campaign for the same subjects. If so, it also counts the cases
+    /// that already exist. A unit cannot launch it if the campaign of a higher unit already covers that unit.
     /// </summary>
     public bool Adopts { get; init; }
 
@@ -67,7 +67,7 @@ public sealed record Campaign
     /// <summary>The milestone whose due dates are the plan that the board compares with actual progress; null: no comparison.</summary>
     public string? Plan { get; init; }
 
-    /// <summary>The words for a done sub-case in the board's sentence: "chi bộ hoàn thành đại hội".</summary>
+    /// <summary>The wording for a done sub-case in the board's sentence: "chi bộ hoàn thành đại hội".</summary>
     public Text? Counted { get; init; }
 
     /// <summary>The day on which the campaign ends, even if sub-cases are still open.</summary>
@@ -85,7 +85,7 @@ public sealed record Campaign
     /// <summary>What a sub-case reads from the launching case besides its milestones, such as the draft on which it is consulted.</summary>
     public ImmutableArray<Reference> Read { get; init; } = [];
 
-    /// <summary>All references that the sub-cases read.</summary>
+    /// <summary>All paths and rules that the sub-cases read: those of the milestones, and <see cref="Read"/>.</summary>
     public IEnumerable<Reference> Looks =>
         Milestones
             .SelectMany(milestone =>
@@ -184,7 +184,8 @@ public sealed record NotedExclusion(string Record, ImmutableSortedDictionary<str
 /// <param name="Late">the label while it is overdue: "Chưa có lịch"</param>
 /// <param name="Due">may read the sub-case and the steps of the launching case; null: the milestone is only counted</param>
 /// <param name="Reached">steps of the sub-case, or a step with its outcome: "congress.held", "opened.congress"; one of them is enough</param>
-/// <param name="Who">who is reminded and responsible; empty: whoever has the sub-case's open work</param>
+/// <param name="Who">who is reminded and responsible; empty: the assignees of the sub-case's open tasks</param>
+/// <param name="Ladder">the id of the rule that holds the reminder schedule</param>
 public sealed record Milestone(
     string Id,
     Text Label,
@@ -218,5 +219,6 @@ public sealed record Milestone(
     /// <summary>Whether the cell itself is responsible for it, so that its secretary can be reminded.</summary>
     public bool IsOfCell =>
         Who.IsEmpty || Who.Any(who => who.Role is not null && who.Of is null or Organisations.Places.Cell);
+    /// <summary>The label while the milestone is overdue.</summary>
     public Text LateWords => Late ?? new Text($"Chậm: {Label.Vi}", Label.English is { } en ? $"Overdue: {en}" : null);
 }

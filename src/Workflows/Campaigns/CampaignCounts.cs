@@ -31,7 +31,7 @@ public sealed record CampaignCounts
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public int Late { get; init; }
 
-    /// <summary>By result.</summary>
+    /// <summary>The number of sub-cases with each result.</summary>
     public ImmutableSortedDictionary<string, int> Count { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
     public ImmutableArray<AreaCounts> Areas { get; init; } = [];
 
@@ -58,7 +58,7 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
         AtOrganisation = "organisation",
         ByMember = "member";
 
-    /// <summary>The organisation that was asked; null: a member of it was.</summary>
+    /// <summary>The organisation that was asked; null if a member was asked.</summary>
     public OrganisationId? Organisation { get; init; }
     public PersonId? Member { get; init; }
 

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Campaigns;
 
-/// <summary>Reads what a step opens from its workflow.</summary>
+/// <summary>Reads the campaign settings of a step from the workflow file.</summary>
 internal static class CampaignReader
 {
     private static readonly string[] Scopes = ["organisations", "members", "rows"];

@@ -121,7 +121,7 @@ internal static class Launch
             yield break;
         foreach (var (number, item) in values.GetValue(rows.Path).Items.Index())
         {
-            // a multiple choice gives persons or organisations, a repeat names them in a field
+            // an item of a multiple choice is a bare id; a row of a repeat holds the id in a field
             var row =
                 item as ObjectValue
                 ?? new ObjectValue(JsonSerializer.SerializeToElement(new { member = item.ToJson() }));

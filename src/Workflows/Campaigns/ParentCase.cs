@@ -24,7 +24,7 @@ public sealed record ParentCase(CaseId Case, string Version, string Step, long R
     public SubCaseProgress? Progress { get; init; }
 }
 
-/// <summary>How far a sub-case is, as its campaign counts it.</summary>
+/// <summary>The progress of a sub-case, as its campaign counts it.</summary>
 /// <param name="Milestones">in the order of the workflow</param>
 /// <param name="Done">since when it counts as done; null: it does not</param>
 /// <param name="Result">the result column of the board in which it is also counted</param>

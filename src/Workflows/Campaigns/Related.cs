@@ -33,7 +33,7 @@ public sealed record Related(string Id, string Procedure, string Of, Condition? 
         };
 }
 
-/// <summary>One related case, with what everybody may know about it.</summary>
+/// <summary>One related case, with the facts about it that anybody may see.</summary>
 /// <param name="Version">the version of the workflow that launched it; null: no campaign launched it</param>
 /// <param name="State">planned, open, done or ended</param>
 /// <param name="Case">its state, present when a condition needs to read it</param>

@@ -1,6 +1,6 @@
 namespace Procedures.Campaigns;
 
-/// <summary>Why somebody comes into the scope of a running campaign, or leaves it.</summary>
+/// <summary>The reasons for adding a subject to the scope of a running campaign, or for removing one.</summary>
 public static class ScopeGrounds
 {
     public static readonly ImmutableArray<(string Id, Text Name)> All =
@@ -13,6 +13,6 @@ public static class ScopeGrounds
         ("other", new("Lý do khác", "Other")),
     ];
 
-    /// <summary>The name shown; an unknown ground shows as its id.</summary>
+    /// <summary>The display name of a reason. An unknown reason is shown as its id.</summary>
     public static Text NameOf(string id) => All.FirstOrDefault(entry => entry.Id == id).Name ?? new Text(id);
 }

@@ -110,7 +110,7 @@ internal static class SubCaseMeter
             if (ReachedOn(target, @case, values) is { } day && !(reached <= day))
                 reached = day;
         // A closed case cannot become late any more. A lapsed case keeps its missed due dates,
-        // so that closing it improves no figure.
+        // so that closing it does not improve the statistics.
         var isReleased = @case.IsClosed && ClosingReasons.Find(@case) != ClosingReasons.Lapsed;
         return new(reached is null && isReleased ? null : DueOf(milestone, values), reached);
     }

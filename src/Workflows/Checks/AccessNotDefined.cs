@@ -2,7 +2,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>Finds a restricted procedure that does not say who has access. Whoever once had work in a case would keep access to it for ever.</summary>
+/// <summary>
+/// Finds a restricted procedure that does not say who has access. Anybody who once had a task in a case would keep
+/// access to it for ever.
+/// </summary>
 internal sealed class AccessNotDefined() : WarningCheck("without-circle")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)

@@ -20,7 +20,10 @@ public sealed record CheckFacts(
     /// <summary>The texts of printed papers by name.</summary>
     public IReadOnlyDictionary<string, PaperTemplate>? Templates { get; init; }
 
-    /// <summary>The same templates as text. With them, the limits of a paper that is reworded in its workflow are checked.</summary>
+    /// <summary>
+    /// The same templates as text. The checks use them to test the limits of a paper whose text the workflow has
+    /// changed.
+    /// </summary>
     public TemplateTexts? TemplateTexts { get; init; }
 
     /// <summary>Returns the display name of a template, or null if it has none.</summary>

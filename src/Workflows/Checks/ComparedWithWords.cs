@@ -4,7 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds a condition that is never true, or true only by chance. It compares free text with fixed words, a choice with an option that the
+/// Finds a condition that is never true, or true only by chance. It compares free text with a fixed value, a choice
+/// with an option that the
 /// field lacks, or a step's outcome with an outcome that the step lacks.
 /// </summary>
 internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")

@@ -23,7 +23,7 @@ internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
                 )
             );
 
-    /// <summary>Nobody waits for the form with which somebody opens a case.</summary>
+    /// <summary>The form that opens a case needs no deadline, because nobody is waiting for it.</summary>
     private static bool OpensCase(Definition definition, HumanStep step) =>
         step is Intake
         && (
@@ -35,7 +35,10 @@ internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
         (span.StartsAt is null || ComesOnlyAfter(graph, step, span.StartsAt))
         && (span.Until.IsEmpty || span.Until.Any(until => until == step || graph.CanReach(step, until)));
 
-    /// <summary>A case can be sent back to a step before the span, but it first passes that step without a deadline.</summary>
+    /// <summary>
+    /// A step before the span can be reached again by a return. It does not count as covered, because the span is not
+    /// running on the case's first visit.
+    /// </summary>
     private static bool ComesOnlyAfter(WorkflowGraph graph, string step, string start) =>
         graph.CanReach(start, step) && !graph.Order.From(step).Contains(start);
 }

@@ -6,8 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds a reminder that is typed at a step and would be due before the deadline starts.
-/// A reminder schedule serves deadlines of all lengths, so its early reminders are no defect of a workflow.
+/// Finds a reminder that is defined in a step and would be due before the deadline starts. A preset schedule serves
+/// deadlines of all lengths, so its early reminders are not reported.
 /// </summary>
 internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-shorter-than-reminder")
 {

@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A deadline on or before a date whose field refuses the future. The step is due or late when it opens.</summary>
+/// <summary>
+/// Finds a deadline that falls on or before the date in a field that allows no future dates. The step is already due or
+/// overdue when it opens.
+/// </summary>
 internal sealed class DueInThePast() : WarningCheck("due-in-the-past")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)

@@ -44,7 +44,10 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
             yield return (graph.Definition[schedule.Node!], path, note);
     }
 
-    /// <summary>A reminder is sent while the form of its step is still open.</summary>
+    /// <summary>
+    /// Reports a reminder that uses a field of its own step. The form is still open when it is sent, so the field is
+    /// empty.
+    /// </summary>
     private IEnumerable<DefinitionProblem> FieldsOfUnfinishedStep(Definition definition, InlineSchedule schedule) =>
         from mention in schedule.Mentions
         from reference in mention.References

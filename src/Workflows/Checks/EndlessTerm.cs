@@ -70,7 +70,10 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
         return costs;
     }
 
-    /// <summary>Every term without a cost names another one without a cost. A walk along those ends in a cycle.</summary>
+    /// <summary>
+    /// Every term without a cost refers to another term without a cost. So following these references always leads to a
+    /// cycle.
+    /// </summary>
     private static IEnumerable<List<string>> Cycles(
         Dictionary<string, string[]> dependencies,
         Dictionary<string, Cost> costs

@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>The reminder rows that a step or a span holds itself, with their place in the file.</summary>
+/// <summary>
+/// A reminder schedule that is defined in a step or a span, not in a preset, with its path in the file.
+/// </summary>
 /// <param name="Node">null for a span</param>
 /// <param name="Name">names the step or span, for the start of a sentence</param>
 internal sealed record InlineSchedule(string? Node, string Path, Text Name, ImmutableArray<ScheduledReminder> Rows)

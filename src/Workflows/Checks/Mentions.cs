@@ -16,7 +16,7 @@ internal sealed record Mention(
     ImmutableArray<Field> Fields
 )
 {
-    /// <summary>The condition that reads the data. Null if a value or a sentence reads it.</summary>
+    /// <summary>The condition that reads the data. Null if a term or a text reads it.</summary>
     public Condition? Condition { get; init; }
 
     /// <summary>The repeats in whose rows a name is looked up first, outermost first.</summary>
@@ -261,7 +261,7 @@ internal static class Mentions
             _ => [],
         };
 
-    /// <summary>Adds the fields of rows, because a sentence about a row names them without their repeat.</summary>
+    /// <summary>Adds the fields of rows, because a message about a row names them without their repeat.</summary>
     private static ImmutableArray<Field> WithRowFields(ImmutableArray<Field> fields) =>
         [.. fields, .. fields.SelectMany(field => field.Fields)];
 

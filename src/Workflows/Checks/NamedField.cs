@@ -82,7 +82,7 @@ internal static class NamedField
             var trail = LabelsIn(fields, path[..^ColumnTotals.Suffix.Length]);
             return [.. trail[..^1], new($"tổng {trail[^1].Vi.LowerFirst()}", $"total {trail[^1].En.LowerFirst()}")];
         }
-        // a formula has a dot before a column, and a paper has a hyphen
+        // formulas write "table.column", and papers write "table-column"
         var table = fields.FirstOrDefault(field =>
             path.StartsWith($"{field.Id}.", StringComparison.Ordinal)
             || (field.Type == FieldType.Repeat && path.StartsWith($"{field.Id}-", StringComparison.Ordinal))

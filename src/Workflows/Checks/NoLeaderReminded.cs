@@ -3,7 +3,9 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>Finds a schedule that reminds no leader. Restricted work is exempt, because leaders may not know it.</summary>
+/// <summary>
+/// Finds a schedule that reminds no leader. Restricted work is exempt, because leaders may have no access to it.
+/// </summary>
 internal sealed class NoLeaderReminded() : WarningCheck("no-leader-reminded")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A step from which the case can never end. Loops that nothing leaves have their own check.</summary>
+/// <summary>Finds a step from which the case can never end. A loop without an exit has its own check.</summary>
 internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
@@ -23,7 +23,7 @@ internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
             );
     }
 
-    /// <summary>The nodes from which an end can be reached, ends among them.</summary>
+    /// <summary>The nodes from which an end can be reached, including the ends themselves.</summary>
     internal static HashSet<string> NodesThatCanEnd(WorkflowGraph graph)
     {
         var nodes = graph.Definition.Nodes;

@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds a number that is too large for what it sets. This is a check and not a rule of reading, so a version that is already published
-/// keeps running.
+/// Finds a number that is too large for what it sets. The file reader accepts such numbers, so that a version that is
+/// already published keeps running.
 /// </summary>
 internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
 {
@@ -56,11 +56,15 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
             _ => [],
         };
 
-    /// <summary>A condition inside a formula compares any numbers.</summary>
+    /// <summary>
+    /// A condition inside a formula may compare large numbers, so it does not inherit the limit of the formula.
+    /// </summary>
     private static decimal LimitIn(string property, decimal outer) =>
         property is "that" or "when" ? FieldConversion.MaxNumber : Limits.GetValueOrDefault(property, outer);
 
-    /// <summary>The rows of a table inside a table multiply.</summary>
+    /// <summary>
+    /// Limits the required and example rows. For a table inside a table, the two row counts are multiplied.
+    /// </summary>
     private IEnumerable<DefinitionProblem> TooManyRows(
         HumanStep step,
         string path,

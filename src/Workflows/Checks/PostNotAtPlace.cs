@@ -4,7 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Checks;
 
-/// <summary>A step for a post that its place cannot have. A stand-in gets the work, often the person who sent it.</summary>
+/// <summary>
+/// Finds a step that is assigned to a post which does not exist at the chosen level. A stand-in gets the task, often
+/// the person who sent it.
+/// </summary>
 internal sealed class PostNotAtPlace() : WarningCheck("post-not-at-place")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)

@@ -17,7 +17,9 @@ internal sealed class RequesterApproves() : WarningCheck("requester-approves")
             $"{DescribePlace(step).En}: whoever does “{request.En}” would approve their own request. Assign it to another post."
         );
 
-    /// <summary>An approval that has only other outcomes appraises or sums up, and grants nothing.</summary>
+    /// <summary>
+    /// An approval step without a standard deciding outcome only gives an opinion or a summary. It grants nothing.
+    /// </summary>
     private static bool Grants(HumanStep step) =>
         step is Approval
         && ApprovalKind.Kind.Outcomes.Any(usual => !usual.GoesBack && step.Outcome(usual.Id) is not null);

@@ -4,8 +4,9 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// The possible positions of a case's tokens. It follows the engine's semantics (docs/reference/engine.md#tokens) without people, forms
-/// and days. At every choice it tries all options. A state is the situation after a step, when every token waits.
+/// The possible positions of a case's tokens. It follows the engine's semantics (docs/reference/engine.md#tokens) but
+/// ignores people, forms and dates. At every choice it tries all options. A state is the situation after a step, when
+/// every token waits.
 /// </summary>
 /// <param name="isExcluded">true for a step and outcome that must not be taken, to find where a case can get without them</param>
 internal sealed class TokenSpace(Definition definition, Func<string, string, bool>? isExcluded = null)
@@ -52,7 +53,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         }
     }
 
-    /// <summary>Nodes to which some token came.</summary>
+    /// <summary>The nodes that any token has reached.</summary>
     public HashSet<string> Visited { get; } = [];
 
     /// <summary>True if the limit on tokens or moves was reached, so the result is incomplete.</summary>
@@ -225,7 +226,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         return Settle(others, [new(target, targetScope, null)], host);
     }
 
-    /// <summary>A branch that leads back to its own fork opens scope within scope, and each state takes longer than the last.</summary>
+    /// <summary>
+    /// A branch that leads back to its own fork nests scopes without end, and each state takes longer to compute.
+    /// </summary>
     private static bool IsNestedEndlessly(Token token) =>
         SelfAndAncestors(token.Scope).Count(scope => scope.Fork == token.Scope!.Fork) > MaxNestings;
 
@@ -308,7 +311,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// <summary>A case has more tokens than lines only when a fork inside a loop keeps creating them.</summary>
     private int MaxTokens => definition.Lines.Length + 1;
 
-    /// <summary>Each move costs as much as its state has tokens.</summary>
+    /// <summary>The remaining budget. Each move costs one unit for each token in its state.</summary>
     private long workLeft = 1_000_000;
 
     /// <summary>Fires one join that is ready. If none is ready, the tokens stay unchanged.</summary>

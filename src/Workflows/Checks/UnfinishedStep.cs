@@ -3,13 +3,19 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A step that can be read, but lacks what gives it a purpose. It is an error only if no case could pass the step.</summary>
+/// <summary>
+/// Finds a step that lacks its main setting, such as a decision without a condition. It is an error only if no case
+/// could pass the step.
+/// </summary>
 internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         graph.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>().Concat(MissingLimits(graph));
 
-    /// <summary>The designer stores no limit for a number that it could not read. Such a comparison would never hold.</summary>
+    /// <summary>
+    /// Finds comparisons without a value, which would never hold. The designer stores no value if it cannot read the
+    /// typed number.
+    /// </summary>
     private IEnumerable<DefinitionProblem> MissingLimits(WorkflowGraph graph) =>
         from mention in graph.Mentions
         from comparison in mention.Condition?.Comparisons([]) ?? []

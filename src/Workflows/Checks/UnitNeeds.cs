@@ -19,7 +19,8 @@ public sealed class UnitNeeds
     private readonly Dictionary<Seat, Definition> bodies = [];
     private readonly Dictionary<string, Definition> rules = [];
 
-    /// <param name="isInUse">whether an organisation uses a procedure; it must agree for the cells of one committee</param>
+    /// <param name="isInUse">whether an organisation uses a procedure; it must give the same answer for all cells of
+    /// one committee</param>
     public UnitNeeds(
         IEnumerable<Definition> workflows,
         Func<Definition, OrganisationId, bool> isInUse,
@@ -151,7 +152,7 @@ public sealed class UnitNeeds
                 ? [new(proposer, proposing)]
                 : [];
 
-        // a lighter sanction is decided below the body that may decide them all
+        // a lower body may decide the lighter sanctions, so it needs its seats too
         var lower = competence
             .Named.TakeWhile(named => !named.Is(competence.Decider, competence.DeciderBody))
             .Where(named => competence.IsByGrade && named.DecidesAny);

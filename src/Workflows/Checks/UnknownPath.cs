@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A path in a term, condition or email that is never filled: no such step, field, term or word.</summary>
+/// <summary>Finds a path in a term, condition or email that names no step, field, term or built-in value.</summary>
 internal sealed class UnknownPath() : ErrorCheck("unknown-path")
 {
     private const int MaxTermDepth = 5;

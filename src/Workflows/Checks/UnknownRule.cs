@@ -4,7 +4,9 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A rule id that no rule file has, or whose value is of another kind than the step needs: a duration where a share is asked for.</summary>
+/// <summary>
+/// Finds a rule id that does not exist, or a rule of the wrong kind, such as a duration where the step needs a share.
+/// </summary>
 internal sealed class UnknownRule() : ErrorCheck("unknown-rule")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)

@@ -182,7 +182,8 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                 $"Mẫu “{displayName.Vi}”, dòng {fault.Line}: {fault.Vi}",
                 $"Template “{displayName.En}”, line {fault.Line}: {fault.En}"
             );
-        // A release may add an optional passage to a template that earlier versions of a workflow share. They print without it.
+        // A release may add an optional passage to a template that earlier versions of a workflow share. Those versions
+        // print without the passage.
         var unknown = template.Places.Where(IsUnknown).Where(place => !place.Conditions.Any(IsUnknown));
         foreach (var place in unknown.OrderBy(place => place.OpensBlock).DistinctBy(place => place.Path))
         {

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>A step to which no case can ever come.</summary>
+/// <summary>Finds a step that no case can reach.</summary>
 internal sealed class UnreachableStep() : ErrorCheck("unreachable-step")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>

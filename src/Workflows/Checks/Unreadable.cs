@@ -2,7 +2,9 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>What could not be read in the file: broken lines, missing properties, wrong values, duplicate step ids.</summary>
+/// <summary>
+/// Reports what could not be read in the file: broken lines, missing properties, wrong values, duplicate step ids.
+/// </summary>
 internal sealed class Unreadable() : ErrorCheck("unreadable")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>

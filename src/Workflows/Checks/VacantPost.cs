@@ -6,8 +6,8 @@ namespace Procedures.Checks;
 
 /// <summary>A post to which procedures give work, and which has no holder in some organisations.</summary>
 /// <param name="Needed">in how many organisations the post gets work</param>
-/// <param name="Without">those of them in which nobody holds it or stands in for its holder</param>
-/// <param name="StandIns">the posts that enter the work on behalf there</param>
+/// <param name="Without">the organisations among them in which nobody holds it or stands in for its holder</param>
+/// <param name="StandIns">the posts that do its tasks on its behalf in those organisations</param>
 public sealed record VacantPost(
     string Role,
     int Needed,
@@ -36,7 +36,8 @@ public sealed record VacantPost(
                 .PlacesOf(roles.Key.Place, roles.Key.Matter, directory, competence, day)
                 .Distinct()
             from role in roles.Distinct()
-            // a cell has no organisation board, so nobody misses its head there
+            // skip posts that cannot exist there: a cell has no organisation board, so the head of that board is not
+            // vacant
             where directory.Roles.Find(role)!.At.Contains(directory.TypeAt(organisation, day))
             group organisation by role;
         var posts = needed.Select(places => From(places.Key, [.. places.Distinct().Order()], directory, day));

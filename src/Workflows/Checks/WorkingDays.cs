@@ -3,7 +3,7 @@ using Procedures.Deadlines;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Estimates a duration in working days: 5 a week, 21 a month, 250 a year. A warning needs no calendar.
+/// Estimates a duration in working days: 5 a week, 21 a month, 250 a year. This is exact enough for a warning.
 /// </summary>
 internal static class WorkingDays
 {

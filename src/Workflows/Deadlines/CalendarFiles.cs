@@ -3,7 +3,8 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>
-/// Reads workflows/calendars. Each year with a notice has its own file. The other years are computed from the file of holidays.
+/// Reads workflows/calendars. Each year with an official holiday notice has its own file. The other years are computed
+/// from the file of holidays.
 /// </summary>
 internal static class CalendarFiles
 {

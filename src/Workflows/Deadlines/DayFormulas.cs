@@ -6,7 +6,10 @@ namespace Procedures.Deadlines;
 /// <summary>Says what the formulas of due dates depend on.</summary>
 public static class DayFormulas
 {
-    /// <summary>Whether a change of the calendar can move a day of this step or span that is not given by a length.</summary>
+    /// <summary>
+    /// Whether a change of the calendar can move a date that this step or span computes by a formula, not from a
+    /// duration.
+    /// </summary>
     public static bool MayFollowCalendar(Definition definition, string stepOrSpan)
     {
         var node = definition.Nodes.GetValueOrDefault(stepOrSpan);
@@ -27,7 +30,7 @@ public static class DayFormulas
             is HumanStep { Voters: not null }
                 or HumanStep { Reminders.IsEmpty: false };
 
-    /// <summary>Whether the formula counts working days, or reads another deadline, which may.</summary>
+    /// <summary>Whether the formula counts working days, or reads another deadline, which may count them too.</summary>
     internal static bool ReadsCalendar(Definition definition, Term? formula) =>
         formula is not null
         && (Reads(definition, formula, "deadline") || WithNamedTerms(definition, formula).Any(CountsWorkingDays));

@@ -22,7 +22,8 @@ public static class DeadlineArithmetic
         calendar.AddWorkingDays(calendar.AddWorkingDays(start, workingDays), extendedBy);
 
     /// <summary>
-    /// The due date and how it was found, in words. Names weekdays off that were passed over and make-up days that were counted.
+    /// The due date and a text that explains it. The text names the weekdays off that were skipped and the make-up days
+    /// that were counted.
     /// </summary>
     public static DeadlineExplanation Explain(DateOnly start, Duration duration, WorkingCalendar calendar) =>
         DeadlineExplanation.Describe(start, duration, calendar);
@@ -30,7 +31,11 @@ public static class DeadlineArithmetic
     /// <summary>Calendar months: the same day of the month, or the last day of a shorter one (29-2 + 12 months is 28-2).</summary>
     public static DateOnly AddMonths(DateOnly day, int months) => day.AddMonths(months);
 
-    /// <summary>Full months from one day to another, e.g. an age in months. A month is full on the day that <see cref="AddMonths"/> gives; negative when to lies before from.</summary>
+    /// <summary>
+    /// Full months from one day to another, e.g. an age in months. A month is full on the day that
+    /// <see cref="AddMonths"/> gives; the result is negative if <paramref name="to"/> is before
+    /// <paramref name="from"/>.
+    /// </summary>
     public static int CompletedMonths(DateOnly from, DateOnly to)
     {
         if (to < from)

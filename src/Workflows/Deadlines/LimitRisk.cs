@@ -4,11 +4,13 @@ using Procedures.Rules;
 
 namespace Procedures.Deadlines;
 
-/// <summary>A statutory limit that a case is unlikely to meet. Pages and emails warn by this one rule.</summary>
+/// <summary>
+/// A statutory limit that a case is unlikely to meet. Pages and emails use this same test for their warnings.
+/// </summary>
 /// <param name="DaysNeeded">the estimate of a <see cref="Shortfall"/>; null if the only reason is that few days remain</param>
 public sealed record LimitRisk(TimeLimit Limit, int? DaysNeeded)
 {
-    /// <summary>The rule that says how many working days are few.</summary>
+    /// <summary>The rule that says at how many remaining working days a limit counts as due soon.</summary>
     public const string FewDaysRule = "digest.due-soon";
 
     /// <summary>The reason, to be shown after the name and the day of the limit.</summary>

@@ -12,7 +12,7 @@ internal static class LunarCalendar
     private const int DegreesOfSign = 30;
     private const int SignAfterSolstice = 270 / DegreesOfSign;
 
-    /// <summary>Converts a lunar date. Of a month that is repeated, it takes the first.</summary>
+    /// <summary>Converts a lunar date. If a leap month repeats the month, it takes the first of the two.</summary>
     /// <param name="year">the year in which the lunar year begins</param>
     public static DateOnly DayOf(int year, int month, int day)
     {
@@ -33,7 +33,10 @@ internal static class LunarCalendar
         return lunation;
     }
 
-    /// <summary>Of thirteen months between two solstices, the first in which the sun enters no new sign is the leap month.</summary>
+    /// <summary>
+    /// Of thirteen months between two solstices, the first in which the sun enters no new zodiac sign is the leap
+    /// month.
+    /// </summary>
     private static int? LeapLunationAfter(int yearOfSolstice)
     {
         var eleventh = LunationOfSolstice(yearOfSolstice);

@@ -3,7 +3,7 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>The three ways in which a workflow sets reminders. The first one that is given applies.</summary>
-/// <param name="Schedule">rows of its own</param>
+/// <param name="Schedule">a reminder schedule that is defined in the workflow</param>
 /// <param name="Days">working days on which only the assignee is reminded</param>
 /// <param name="Preset">the id of a rule with a reminder schedule</param>
 internal readonly record struct ReminderPlan(

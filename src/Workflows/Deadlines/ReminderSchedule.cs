@@ -2,20 +2,26 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Deadlines;
 
-/// <summary>One row (rung) of a reminder schedule: its distance from the due date, and its recipients.</summary>
+/// <summary>One reminder of a schedule: its distance from the due date, and its recipients.</summary>
 /// <param name="Offset">negative before the due date, zero on it, positive after</param>
 /// <param name="To">
 /// "handler" (who has the work item), "head" (head or secretary of the handling body), a case person ("helper", or a path such as
 /// "subject.person"), or role@place ("organisation-officer@above")
 /// </param>
-/// <param name="Repeat">how the rung repeats; "5 working-days digest" means every five working days, as a line of the digest</param>
+/// <param name="Repeat">how the reminder repeats; "5 working-days digest" means every five working days, as a line of
+/// the digest</param>
 public sealed record ScheduledReminder(int Offset, DeadlineUnit Unit, ImmutableArray<string> To, string? Repeat = null)
 {
-    /// <summary>A day of the month that replaces the offset. The rung falls on the first such day after the due date.</summary>
+    /// <summary>
+    /// A day of the month that replaces the offset. The reminder falls on the first such day after the due date.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OnDay { get; init; }
 
-    /// <summary>The office's own sentence, with merge fields. Only a row of a configured schedule sends it.</summary>
+    /// <summary>
+    /// A custom message, with merge fields. It is sent only if the schedule is defined in the workflow, not in a
+    /// preset.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Text? Note { get; init; }
 
@@ -25,13 +31,13 @@ public sealed record ScheduledReminder(int Offset, DeadlineUnit Unit, ImmutableA
     internal bool IsSameAs(ScheduledReminder other) =>
         this with { To = other.To } == other && To.SequenceEqual(other.To);
 
-    /// <summary>The parsed <see cref="Repeat"/>; null when the rung goes out once.</summary>
-    /// <exception cref="FormatException">The words are not "amount unit channel".</exception>
+    /// <summary>The parsed <see cref="Repeat"/>; null if the reminder is sent only once.</summary>
+    /// <exception cref="FormatException">The text is not "amount unit channel".</exception>
     [JsonIgnore]
     public ReminderRepeat? Again => Repeat is null ? null : ReminderRepeat.Parse(Repeat);
 }
 
-/// <summary>How a rung repeats until the step is done.</summary>
+/// <summary>How a reminder repeats until the step is done.</summary>
 /// <param name="Channel">"digest" (a line of the morning digest) or "mail"</param>
 public sealed record ReminderRepeat(Duration Every, string Channel)
 {
@@ -63,14 +69,18 @@ public sealed record ReminderRepeat(Duration Every, string Channel)
 public sealed record ReminderSchedule(string Id, ImmutableArray<ScheduledReminder> Rungs)
 {
     /// <summary>
-    /// Creates a schedule that reminds the handler the given numbers of working days before (negative) or after the due date.
+    /// Creates a schedule that reminds the assignee the given numbers of working days before (negative) or after the
+    /// due date.
     /// </summary>
     public static ReminderSchedule Create(ImmutableArray<int> workingDays) =>
         new("", [.. workingDays.Select(day => new ScheduledReminder(day, DeadlineUnit.WorkingDays, ["handler"]))]);
 
     /// <summary>
-    /// Returns the day on which each rung is sent, in the schedule's order, including days in the past. Nothing is sent
-    /// on a day off. A rung up to the due date moves to the previous working day. A later rung moves to the next working
+    /// Returns the day on which each reminder is sent, in the schedule's order, including days in the past. Nothing is
+    /// sent
+    /// on a day off. A reminder on or before the due date moves to the previous working day. A later reminder moves to
+    /// the
+    /// next working
     /// day, so that it never reports lateness too early.
     /// </summary>
     public IEnumerable<(DateOnly On, ScheduledReminder Rung)> Reminders(DateOnly due, WorkingCalendar calendar)
@@ -87,7 +97,9 @@ public sealed record ReminderSchedule(string Id, ImmutableArray<ScheduledReminde
         }
     }
 
-    /// <summary>The reminders in the order in which they are sent. On one day, those with a sentence come last.</summary>
+    /// <summary>
+    /// The reminders in the order in which they are sent. On one day, those with a custom message come last.
+    /// </summary>
     internal IEnumerable<(DateOnly On, ScheduledReminder Rung)> ListInOrder(DateOnly due, WorkingCalendar calendar) =>
         Reminders(due, calendar).OrderBy(reminder => (reminder.On, reminder.Rung.Note is not null));
 

@@ -16,7 +16,8 @@ public sealed record SampleDeadline(
 )
 {
     /// <param name="deadline">the deadline as it is configured, possibly incomplete</param>
-    /// <param name="start">the trial day, used for the opening of the step and for every date that is not given</param>
+    /// <param name="start">the sample date, used for the opening of the step and for every date that is not
+    /// given</param>
     /// <param name="given">values by their paths</param>
     public static (SampleDeadline? Tried, Refusal? Refusal) Try(
         JsonElement deadline,
@@ -87,7 +88,9 @@ public sealed record SampleDeadline(
         new("Không có quy định về thời hạn này vào ngày đó.", "This deadline rule is not in force on that date.")
     );
 
-    /// <summary>Returns the deadline's length. If no length applies to the trial values, returns the default one.</summary>
+    /// <summary>
+    /// Returns the deadline's length. If no length applies to the sample values, returns the default one.
+    /// </summary>
     private static Duration? LengthOf(
         StepDeadline settings,
         DateOnly from,
@@ -101,7 +104,7 @@ public sealed record SampleDeadline(
                 : null
             : settings.LengthFor(values) ?? settings.Lasts[^1].Length;
 
-    /// <summary>The given values, with the trial day for every other date.</summary>
+    /// <summary>The given values, with the sample date for every other date.</summary>
     private sealed record PreviewValues(
         DateOnly Start,
         ImmutableSortedDictionary<string, JsonElement> Given,

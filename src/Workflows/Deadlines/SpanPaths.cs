@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Deadlines;
 
-/// <summary>Adds up the steps' own deadlines on the main paths to the end of a span: first outcomes, and every answer of a control node.</summary>
+/// <summary>
+/// Adds up the steps' own deadlines on the main paths to the end of a span. A main path takes the first outcome of a
+/// human step, and any port of another node.
+/// </summary>
 /// <param name="lengthOfRule">returns null for a rule that is unknown or gives no length</param>
 internal sealed class SpanPaths(Definition definition, Span span, Func<string, Duration?> lengthOfRule)
 {

@@ -16,7 +16,7 @@ public sealed record WorkLimits(ImmutableArray<TimeLimit> All)
     [JsonIgnore]
     public TimeLimit? Binding => All.FirstOrDefault();
 
-    /// <summary>Returns the limits over an open work item.</summary>
+    /// <summary>Returns the limits that apply to an open work item.</summary>
     public static WorkLimits Compute(WorkItem item, CaseState @case, Definition definition)
     {
         var running = @case

@@ -64,7 +64,8 @@ public sealed class WorkingCalendar
     public CalendarRow? RowOf(DateOnly day) => byDay.GetValueOrDefault(day);
 
     /// <summary>
-    /// The n-th working day after <paramref name="from"/> (before it when negative). The start day is not counted. For
+    /// The date that is this many working days after <paramref name="from"/> (before it when negative). The start day
+    /// is not counted. For
     /// zero it is returned as it is, even if it is a day off.
     /// </summary>
     public DateOnly AddWorkingDays(DateOnly from, int n)
@@ -80,7 +81,10 @@ public sealed class WorkingCalendar
         return day;
     }
 
-    /// <summary>Working days after <paramref name="from"/> up to and including <paramref name="to"/>; when to lies before from, the same count the other way, negative.</summary>
+    /// <summary>
+    /// Working days after <paramref name="from"/> up to and including <paramref name="to"/>; if the dates are in
+    /// reverse order, the count is negative.
+    /// </summary>
     public int WorkingDaysBetween(DateOnly from, DateOnly to) =>
         WorkingDaysUntil(to.DayNumber) - WorkingDaysUntil(from.DayNumber);
 
@@ -127,13 +131,15 @@ public sealed class WorkingCalendar
     public IEnumerable<CalendarRow> RowsBetween(DateOnly first, DateOnly last) =>
         Rows.SkipWhile(row => row.Day < first).TakeWhile(row => row.Day <= last);
 
-    /// <summary>Returns a copy in which the notices of these years are out, so that their provisional rows are gone.</summary>
+    /// <summary>
+    /// Returns a copy in which these years count as officially confirmed. Their provisional rows are removed.
+    /// </summary>
     public WorkingCalendar Confirmed(IReadOnlyCollection<int> years) =>
         years.Count == 0
             ? this
             : new(Rows.Where(row => !row.Provisional || !years.Contains(row.Day.Year)), settledYears.Union(years));
 
-    /// <summary>Returns a copy with these edits, each of another day.</summary>
+    /// <summary>Returns a copy with these edits, each for a different day.</summary>
     internal WorkingCalendar Edited(ImmutableArray<CalendarEdit> edits)
     {
         if (edits.IsEmpty)

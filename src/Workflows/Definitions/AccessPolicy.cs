@@ -8,7 +8,8 @@ namespace Procedures.Definitions;
 /// </summary>
 /// <param name="Never">paths to persons, or to rows that name persons. They learn nothing of the case, and their work in it goes to
 /// others</param>
-/// <param name="AfterClose">a rule: how long the people who knew the case at its end can still read it. After that, only the inspection posts of
+/// <param name="AfterClose">a rule: how long the people who had access when the case ended can still read it. After
+/// that, only the inspection posts of
 /// the deciding body can</param>
 public sealed record AccessPolicy(ImmutableArray<string> Never, string? AfterClose)
 {
@@ -19,7 +20,8 @@ public sealed record AccessPolicy(ImmutableArray<string> Never, string? AfterClo
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
 
     /// <summary>
-    /// For each step: the only other steps that its handler can read. For example, the keeper of the register needs only the decision.
+    /// For each step: the only other steps that its assignee can read. For example, the keeper of the register needs
+    /// only the decision.
     /// </summary>
     public FrozenDictionary<string, ImmutableArray<string>> Sees { get; init; } =
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
@@ -50,7 +52,7 @@ public sealed record AccessPolicy(ImmutableArray<string> Never, string? AfterClo
 
 /// <summary>A confidentiality class that applies only until a step is done.</summary>
 /// <param name="Until">a step ("decision"), or one of its outcomes ("congress.held")</param>
-/// <param name="Then">never stricter than before</param>
+/// <param name="Then">the class that applies afterwards; it is never stricter than the first</param>
 public sealed record PassingClass(string Until, Confidentiality Then)
 {
     /// <summary>Checks whether the class ends when the step is done with this outcome.</summary>

@@ -1,6 +1,6 @@
 namespace Procedures.Definitions;
 
-/// <summary>A question about a case that is true or false. Data, never code; edited as rows.</summary>
+/// <summary>A true-or-false question about a case. It is data, never code, and is edited as rows.</summary>
 public abstract record Condition
 {
     private protected Condition() { }
@@ -10,7 +10,7 @@ public abstract record Condition
     /// <summary>Every path and rule that the condition reads.</summary>
     public abstract IEnumerable<Reference> References { get; }
 
-    /// <summary>Every row "field operator value" in it.</summary>
+    /// <summary>Returns every comparison ("field operator value") in the condition.</summary>
     /// <param name="rows">the repeats whose rows the condition reads, outermost first</param>
     internal abstract IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows);
 

@@ -135,7 +135,7 @@ internal static class DeadlineReader
         return null;
     }
 
-    /// <summary>A sentence that is typed in one language only serves both.</summary>
+    /// <summary>Reads a reminder's message. If it is typed in only one language, that text is used for both.</summary>
     private static Text? Note(Source source)
     {
         var vietnamese = (source.IsObject ? source["vi"] : source).Text?.Trim() ?? "";

@@ -88,7 +88,7 @@ public sealed record Definition
     public required ImmutableArray<Span> Spans { get; init; }
     public required ImmutableArray<Interrupt> Interrupts { get; init; }
 
-    /// <summary>Other cases that this one asks about.</summary>
+    /// <summary>Other cases that this workflow refers to.</summary>
     public ImmutableArray<Campaigns.Related> Related { get; init; } = [];
 
     /// <summary>What is printed: the papers that steps issue, and those printed from what was recorded.</summary>
@@ -105,7 +105,7 @@ public sealed record Definition
         }
     }
 
-    /// <summary>Those of <see cref="Nodes"/> that people do, in the same order.</summary>
+    /// <summary>The steps that people do, in the same order as in <see cref="Nodes"/>.</summary>
     public ImmutableArray<HumanStep> HumanSteps { get; private init; }
 
     public bool LaunchesCampaign() => Nodes.Values.Any(node => node.Campaign is not null);
@@ -123,7 +123,7 @@ public sealed record Definition
     public required string First { get; init; }
     public required LineMap Map { get; init; }
 
-    /// <summary>What belongs together between a fork and its joins.</summary>
+    /// <summary>Tells which joins belong to each fork, and which nodes lie between them.</summary>
     public required Forks Forks { get; init; }
     public required Layout Layout { get; init; }
 
@@ -131,7 +131,9 @@ public sealed record Definition
 
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
 
-    /// <summary>A skipped step is left by its first connected port.</summary>
+    /// <summary>
+    /// Returns the port through which a case leaves a skipped step: its first connected port, except the overdue port.
+    /// </summary>
     public string? PortWhenSkipped(Node node) =>
         node.Ports.FirstOrDefault(port => port != HumanStep.Overdue && !Map.From(node.Id, port).IsEmpty);
 
@@ -330,7 +332,7 @@ public sealed record Interrupt(
     /// <summary>Whoever raises it decides the matter from then on: their organisation, or the one above it that is allowed to decide.</summary>
     public bool TakesOver { get; init; }
 
-    /// <summary>Whether it is not reserved for a level above the case's own organisation.</summary>
+    /// <summary>False if only a level above the case's own organisation may raise the interrupt.</summary>
     public bool IsForAnyHandler =>
         !TakesOver && (Command == "move" || Who.IsEmpty || Who.Any(who => who.Of == Places.Cell));
     public ImmutableArray<Effect> Effects { get; init; } = [];
@@ -342,7 +344,9 @@ public sealed record Interrupt(
     public ImmutableArray<Sequel> Opens { get; init; } = [];
 }
 
-/// <summary>A post at a place, or a person of the case. <c>OrElse</c> steps in when the person has no account.</summary>
+/// <summary>
+/// A post at a place, or a person of the case. <c>OrElse</c> is used instead when the person has no account.
+/// </summary>
 public sealed record Who(string? Role, string? Of, string? Person, Who? OrElse, Condition? When = null)
 {
     /// <summary>For a notice: everybody who belongs to the organisation at this place.</summary>

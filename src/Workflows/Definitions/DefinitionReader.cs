@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>Makes the typed view of a whole definition.</summary>
+/// <summary>Reads a whole workflow definition from JSON into a <see cref="Definition"/>.</summary>
 internal sealed class DefinitionReader(Source source)
 {
     private Source Procedure => source["customProperties"]["procedure"];

@@ -2,16 +2,21 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>Makes the typed view of a form's fields.</summary>
+/// <summary>Reads the fields of a form from a definition.</summary>
 internal static class FieldReader
 {
     public static ImmutableArray<Field> Fields(Source source) => Fields(source, []);
 
-    /// <summary>Reads the custom fields. A field with the id of one of the kind's own fields need not repeat its type and label.</summary>
+    /// <summary>
+    /// Reads the custom fields. A field with the id of a built-in field need not repeat its type and label.
+    /// </summary>
     public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> builtIn) =>
         [.. source.Items.Select(item => Read(item, builtIn))];
 
-    /// <summary>The kind's own fields in front of the custom ones; a custom field of the same id adds its properties to the kind's.</summary>
+    /// <summary>
+    /// Returns the built-in fields, then the custom ones. A custom field with the id of a built-in field is merged into
+    /// that field.
+    /// </summary>
     public static ImmutableArray<Field> WithBuiltIn(ImmutableArray<Field> builtIn, ImmutableArray<Field> custom) =>
         [
             .. builtIn.Select(field =>

@@ -40,7 +40,9 @@ public sealed class Forks
                 )
         );
 
-    /// <summary>Whether a token of the scope can come to the join, by lines and returns, without leaving the scope on the way.</summary>
+    /// <summary>
+    /// Whether a token of the scope can reach the join, by lines and returns, without leaving the scope.
+    /// </summary>
     internal bool CanComeTo(string fork, string from, string join) =>
         Cached("comes", fork, from, join, () => Reaches(from, join, map.OnwardOrBack, node => IsBorder(fork, node)));
 

@@ -26,7 +26,10 @@ public sealed record Layout(
 /// <summary>A position on the diagram. Y grows downwards.</summary>
 public readonly record struct Spot(double X, double Y)
 {
-    /// <summary>Returns null for anything that is not a point, so that a workflow can be read whatever an editor left in it.</summary>
+    /// <summary>
+    /// Returns null for anything that is not a point, so that invalid editor metadata never makes a workflow
+    /// unreadable.
+    /// </summary>
     internal static Spot? Read(Source source) =>
         Coordinate(source["x"].Json) is { } x && Coordinate(source["y"].Json) is { } y ? new Spot(x, y) : null;
 

@@ -3,7 +3,9 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>Reads the metadata of the steps. What an editor left there in another shape is ignored.</summary>
+/// <summary>
+/// Reads the metadata of the steps. Metadata that an editor wrote in an unexpected format is ignored.
+/// </summary>
 internal static class LayoutReader
 {
     /// <param name="nodes">in the order of the file</param>

@@ -5,7 +5,7 @@ namespace Procedures.Definitions;
 /// <summary>The activities of a workflow as JSON, used to find which of them another version has changed.</summary>
 internal readonly record struct NodeSources(JsonElement Activities)
 {
-    /// <summary>Properties that may change without changing what a node asks for and does.</summary>
+    /// <summary>Properties that may change without changing a node's form or behaviour.</summary>
     private static readonly string[] IgnoredProperties =
     [
         "metadata",
@@ -38,7 +38,7 @@ internal readonly record struct NodeSources(JsonElement Activities)
             && AreEquivalent(oldNode, newNode);
     }
 
-    /// <summary>The ids of the nodes that ask for and do the same in both versions.</summary>
+    /// <summary>Returns the ids of the nodes that have the same form and behaviour in both versions.</summary>
     public static IEnumerable<string> UnchangedNodeIds(Definition version, Definition next)
     {
         var before = version.Sources.ById();
@@ -47,7 +47,7 @@ internal readonly record struct NodeSources(JsonElement Activities)
             select node.Key;
     }
 
-    /// <summary>Whether both versions have the same nodes, and each asks for and does the same.</summary>
+    /// <summary>Whether both versions have the same nodes, each with the same form and behaviour.</summary>
     public static bool AreSame(Definition version, Definition next)
     {
         var before = version.Sources.ById();

@@ -16,10 +16,14 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
     /// <summary>The last day on which the case can be entered. After that it ends automatically.</summary>
     public Term? Closes { get; init; }
 
-    /// <summary>A rule: for how many days of the period a subject must have been in scope.</summary>
+    /// <summary>
+    /// The id of the rule that says for how many days of the period a subject must have been in scope.
+    /// </summary>
     public string? MinDays { get; init; }
 
-    /// <summary>A rule: after how many periods in a row without an entry an alert is sent.</summary>
+    /// <summary>
+    /// The id of the rule that says after how many consecutive periods without an entry an alert is sent.
+    /// </summary>
     public string? AlertAfter { get; init; }
     public ImmutableArray<Who> AlertTo { get; init; } = [];
 

@@ -156,7 +156,9 @@ public sealed record ShareOf(Term Part, Term Total) : ComputedTerm
             : Value.Empty;
 }
 
-/// <summary>For how many years (or other numbers) without a gap the condition holds, counted back from the latest row.</summary>
+/// <summary>
+/// The number of consecutive years (or other numbers) for which the condition holds, counted back from the latest row.
+/// </summary>
 public sealed record RunTerm(string Path, string By, Condition That) : Term
 {
     public override Value Evaluate(IValues values)

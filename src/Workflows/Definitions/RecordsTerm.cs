@@ -2,7 +2,7 @@ using Procedures.Records;
 
 namespace Procedures.Definitions;
 
-/// <summary>The records of an office's kind that have not ended, as rows.</summary>
+/// <summary>The records of a type that an office has defined, as rows. Records that have ended are left out.</summary>
 /// <param name="Member">null: about anybody</param>
 /// <param name="KeptBy">null: any organisation if a member is named, otherwise that of the case</param>
 /// <param name="Where">the values that a record must have</param>

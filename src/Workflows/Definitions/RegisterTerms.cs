@@ -75,7 +75,10 @@ public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
             : Value.Empty;
 }
 
-/// <summary>Completed years from the first day to the second. Years from 29 February are completed on the 28th when there is no 29th.</summary>
+/// <summary>
+/// Completed years from the first day to the second. Counted from 29 February, a year is completed on 28 February if
+/// that year has no 29th.
+/// </summary>
 public sealed record YearsBetween(Term From, Term To) : ComputedTerm
 {
     internal override string Name => "yearsBetween";

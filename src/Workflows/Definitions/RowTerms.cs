@@ -1,6 +1,8 @@
 namespace Procedures.Definitions;
 
-/// <summary>The rows at a path for which a condition holds, or one column of them: the points of this year's quarters.</summary>
+/// <summary>
+/// The rows at a path for which a condition holds, or one column of them, such as the points of this year's quarters.
+/// </summary>
 /// <param name="Column">null: the rows as they are</param>
 public sealed record ValuesTerm(string Path, string? Column, Condition? That = null) : Term
 {

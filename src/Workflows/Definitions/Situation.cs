@@ -8,7 +8,7 @@ public sealed record Situation(string Id, Text Name)
     /// <summary>What follows, in one sentence.</summary>
     public Text? Follows { get; init; }
 
-    /// <summary>What the starter should have at hand.</summary>
+    /// <summary>What the person who starts the case should have ready.</summary>
     public Text? Needs { get; init; }
 
     /// <summary>Other words by which a search finds it, in any language.</summary>
@@ -20,7 +20,7 @@ public sealed record Situation(string Id, Text Name)
     /// <summary>Lower numbers come first. Situations without a number come last.</summary>
     public int? Order { get; init; }
 
-    /// <summary>Whether the first form starts with a member, whom the starter chooses beforehand.</summary>
+    /// <summary>Whether the first form is prefilled with a member, who is chosen before the case is started.</summary>
     public bool NamesMember => Data.Contains(MemberPlaceholder, StringComparison.Ordinal);
 
     private string Data { get; init; } = "{}";

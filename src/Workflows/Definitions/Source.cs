@@ -6,7 +6,8 @@ namespace Procedures.Definitions;
 
 /// <summary>
 /// A place in a definition's JSON while it is read: the element, its path, and where problems go. Tolerant of what Elsa writes: PascalCase keys,
-/// <c>$values</c> lists, inputs wrapped in <c>{typeName, expression: {type, value}}</c>. A thing that cannot be read becomes a problem, never an exception.
+/// <c>$values</c> lists, inputs wrapped in <c>{typeName, expression: {type, value}}</c>. A value that cannot be read is
+/// reported as a problem and never throws.
 /// </summary>
 internal readonly record struct Source(
     JsonElement Json,
@@ -39,7 +40,10 @@ internal readonly record struct Source(
     internal ImmutableArray<StepInput> Inputs { get; init; }
     private Text? InputLabel { get; init; }
 
-    /// <summary>Gets the path and the name of each property that a reader asks for. A test compares them with the format.</summary>
+    /// <summary>
+    /// Is called with the path and the name of each property that a reader asks for. A test compares them with the
+    /// format.
+    /// </summary>
     internal Action<string, string>? OnAsked { get; init; }
 
     /// <summary>The properties as they are written. Square brackets in a name would break its path, so they become round ones.</summary>
@@ -79,7 +83,7 @@ internal readonly record struct Source(
             : property.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>The same thing without some of its properties.</summary>
+    /// <summary>Returns a copy without the named properties.</summary>
     public Source Without(params string[] names) =>
         !IsObject
             ? this
@@ -106,7 +110,7 @@ internal readonly record struct Source(
             $"Expressions of type “{type}” are not supported. Use Condition, Literal or Object."
         );
 
-    /// <summary>The items of a list; a single thing is a list of one.</summary>
+    /// <summary>The items of a list; a single value counts as a list of one item.</summary>
     public IEnumerable<Source> Items
     {
         get
@@ -198,7 +202,7 @@ internal readonly record struct Source(
         return this["vi"].Text is { } vi ? new Text(vi, this["en"].Text ?? english) : null;
     }
 
-    /// <summary>The label of a thing that carries vi and en among its other properties; its id when it has none.</summary>
+    /// <summary>Reads a label from the object's properties vi and en. Returns the id if there is no label.</summary>
     public Text Label(string id) =>
         this["vi"].Text is { Length: > 0 } vi ? new Text(vi, this["en"].Text) : new Text(id);
 

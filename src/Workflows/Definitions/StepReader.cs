@@ -2,7 +2,9 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>Makes the typed view of one activity. Each kind reads its own properties. The code that the kinds share is here.</summary>
+/// <summary>
+/// Reads one activity from JSON into a node. Each kind reads its own properties. The code that the kinds share is here.
+/// </summary>
 internal static class StepReader
 {
     public static Node Read(Source activity, string id)

@@ -36,7 +36,7 @@ public abstract record Term
 /// <summary>The values that a term or condition can read: the case, the form being completed, the register and the rules of the day.</summary>
 public interface IValues
 {
-    /// <summary>The value at a path; empty for what is not there.</summary>
+    /// <summary>Returns the value at a path, or the empty value if there is none.</summary>
     Value GetValue(string path);
 
     /// <summary>A rule value on the event date: its count, duration amount, flag or list.</summary>
@@ -68,7 +68,7 @@ public interface IValues
     /// </summary>
     Running.CaseTally? Tally(string procedure, DateOnly since) => null;
 
-    /// <summary>The rows of a <see cref="RecordsTerm"/>. None where there is no register.</summary>
+    /// <summary>The rows of a <see cref="RecordsTerm"/>. Empty when there is no register.</summary>
     IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) => [];
 
     /// <summary>Whether an organisation is the other or is below it today.</summary>
@@ -316,7 +316,9 @@ public sealed record Sum(ImmutableArray<Term> Terms) : ComputedTerm
     }
 }
 
-/// <summary>The earliest day or the smallest number of those that are there; a list gives all its items.</summary>
+/// <summary>
+/// The earliest day or the smallest number among the non-empty values. A list contributes all its items.
+/// </summary>
 public sealed record Least(ImmutableArray<Term> Among) : ComputedTerm
 {
     internal override string Name => "min";
@@ -329,7 +331,9 @@ public sealed record Least(ImmutableArray<Term> Among) : ComputedTerm
             .Aggregate(Value.Empty, (least, item) => least.IsEmpty || item.CompareTo(least) < 0 ? item : least);
 }
 
-/// <summary>The latest day or the greatest number of those that are there; a list gives all its items.</summary>
+/// <summary>
+/// The latest day or the greatest number among the non-empty values. A list contributes all its items.
+/// </summary>
 public sealed record Greatest(ImmutableArray<Term> Among) : ComputedTerm
 {
     internal override string Name => "max";

@@ -6,7 +6,7 @@ public sealed record Topic(string Id, Text Name)
     /// <summary>The topic of a workflow that names none of the others.</summary>
     public static readonly Topic Other = new("other", new("Quy trình khác", "Other procedures"));
 
-    /// <summary>The topic of the procedures whose results the pages of ratings show.</summary>
+    /// <summary>The ratings pages show the results of the procedures in this topic.</summary>
     public static readonly Topic Ratings = new("rating", new("Xếp loại, khen thưởng", "Ratings and awards"));
 
     /// <summary>In the order in which lists show them.</summary>

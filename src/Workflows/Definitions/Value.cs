@@ -41,7 +41,7 @@ public abstract record Value
     public decimal? Number =>
         this is NumberValue numeric ? numeric.Amount
         : this is ShareValue share ? share.Part / share.Total
-        // most texts are words, which conditions compare often
+        // skip parsing if the text starts with a letter: most texts do, and conditions compare them often
         : this is TextValue { Text: [var first, ..] typed } && !char.IsLetter(first)
             ? TypedNumber.Read(typed, Language.Vietnamese)
         : null;

@@ -3,8 +3,8 @@ using System.Text.Encodings.Web;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// A workflow definition as a file: the raw JSON stays under the typed view, so that what this product does not know (properties, positions, metadata,
-/// their order) survives reading and writing.
+/// A workflow definition as a file. It keeps the raw JSON beside the typed view, so that anything this product does not
+/// know (properties, positions, metadata, their order) survives reading and writing.
 /// </summary>
 public sealed class WorkflowDocument
 {
@@ -25,7 +25,10 @@ public sealed class WorkflowDocument
     /// <summary>The raw definition. Editing it edits the document.</summary>
     public JsonObject Json { get; }
 
-    /// <summary>Reads any JSON object. Refuses what is no JSON object, or names a property twice (<see cref="DefinitionException"/>).</summary>
+    /// <summary>
+    /// Reads any JSON object. Throws a <see cref="DefinitionException"/> if the text is not a JSON object or has a
+    /// duplicate property.
+    /// </summary>
     public static WorkflowDocument Parse(string json)
     {
         try
@@ -54,7 +57,10 @@ public sealed class WorkflowDocument
     /// <summary>What could not be read, after <see cref="ToDefinition"/>.</summary>
     public ImmutableArray<DefinitionProblem> Problems { get; private set; } = [];
 
-    /// <summary>The typed view. Never refuses: what is wrong is listed in <see cref="Problems"/>, and an unknown kind of step becomes an <see cref="Steps.UnknownNode"/>.</summary>
+    /// <summary>
+    /// Returns the typed view, even for an invalid definition. Mistakes are listed in <see cref="Problems"/>, and an
+    /// unknown kind of step becomes an <see cref="Steps.UnknownNode"/>.
+    /// </summary>
     public Definition ToDefinition()
     {
         var text = Json.ToJsonString();
@@ -68,7 +74,10 @@ public sealed class WorkflowDocument
         return definition;
     }
 
-    /// <summary>Reads a file in one go: true when nothing blocks running it. The problems, warnings among them, are listed in any case.</summary>
+    /// <summary>
+    /// Parses a file and reads its definition. Returns true if there is no error. The problems, including warnings, are
+    /// always returned.
+    /// </summary>
     public static bool TryRead(string json, out Definition? definition, out ImmutableArray<DefinitionProblem> problems)
     {
         definition = null;

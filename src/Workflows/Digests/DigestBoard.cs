@@ -28,7 +28,7 @@ public sealed class DigestBoard
             .ToLookup(pair => pair.Key, pair => pair.Item);
     }
 
-    /// <summary>What concerns a leader; each item once, in no order.</summary>
+    /// <summary>Returns the items that concern a leader, each once and in no particular order.</summary>
     public IEnumerable<DigestItem> For(Leader leader) =>
         ofPerson[leader.Person]
             .Concat(

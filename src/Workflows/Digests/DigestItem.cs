@@ -25,8 +25,8 @@ public enum Consequence
 /// <param name="Deadline">the deadline's id in its case; 0 for a parked case</param>
 /// <param name="Secret">restricted: only its assignees are notified, and they get only the case number</param>
 /// <param name="UnitPath">the path from the province to the case's organisation</param>
-/// <param name="Places">the organisations in which the handlers hold their posts</param>
-/// <param name="Handlers">the people who have the work</param>
+/// <param name="Places">the organisations in which the assignees hold their posts</param>
+/// <param name="Handlers">the assignees</param>
 /// <param name="Calendar">the working days of the case's organisation</param>
 /// <param name="RepeatEvery">the working days after which a late item is reported again</param>
 public sealed record DigestItem(

@@ -32,9 +32,9 @@ public sealed record OwnWork(
     public bool IsNews => !Told && !ComesRound;
 }
 
-/// <summary>What is late in a unit below a leader.</summary>
+/// <summary>The overdue items of a unit below a leader.</summary>
 /// <param name="Days">the working days by which the most overdue item is late</param>
-/// <param name="Holders">the people who have the most overdue item</param>
+/// <param name="Holders">the assignees of the most overdue item</param>
 public sealed record LateUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders);
 
 /// <summary>The content of one person's morning email.</summary>

@@ -23,7 +23,7 @@ public readonly record struct Village(bool HeadIsMember, bool HeadIsSecretary)
 /// <summary>The profile that a cell entered: whether it is a village cell, and who heads its villages.</summary>
 public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
 {
-    /// <summary>Kind of a cell where people live, not where they work.</summary>
+    /// <summary>The kind of cell that is based on where its members live, not on where they work.</summary>
     public const string Residential = "residential";
 
     private static readonly string[] Settlements =

@@ -8,7 +8,7 @@ namespace Procedures.Figures;
 /// </summary>
 internal sealed class DetailWords
 {
-    /// <summary>Ends words that a subject may follow, as in "Đại học Luật".</summary>
+    /// <summary>The suffix of an entry that a field of study may follow, as in "Đại học Luật".</summary>
     private const string AnySubject = " *";
 
     private static readonly JsonElement File = Load();
@@ -19,7 +19,9 @@ internal sealed class DetailWords
     private readonly FrozenDictionary<string, string> lines;
     private readonly (string Words, string Line)[] beginnings;
 
-    /// <summary>A whole province is read at once, and its members share a few spellings.</summary>
+    /// <summary>
+    /// Caches the results, because a whole province is read at once and its members share a few spellings.
+    /// </summary>
     private readonly Recent<string, string?> recent;
 
     public DetailWords(string detail)

@@ -14,10 +14,12 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
     /// <summary>Resolution that set the year's target.</summary>
     public string? TargetSource { get; init; }
 
-    /// <summary>Says that the register knows only a part of the period; null: it knows all of it.</summary>
+    /// <summary>
+    /// A note that the register covers only a part of the period. Null if it covers the whole period.
+    /// </summary>
     public Text? PartialNote { get; init; }
 
-    /// <summary>The register knows only a part of the period a year earlier.</summary>
+    /// <summary>True if the register covers only a part of the same period a year earlier.</summary>
     public bool IsBeforePartial { get; init; }
 
     /// <summary>The change since the year before: "down 32". Null if the two years cannot be compared.</summary>
@@ -34,8 +36,8 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
 }
 
 /// <summary>What is known of the figures of a unit in a period.</summary>
-/// <param name="Live">as the register and the cases say today</param>
-/// <param name="Locked">as it was locked; null: it is not</param>
+/// <param name="Live">the figures counted from the register and the cases today</param>
+/// <param name="Locked">the figures as they were locked; null if the period is not locked</param>
 public sealed record KnownFigures(
     FigurePeriod Period,
     IReadOnlyDictionary<string, FigureNumber> Live,

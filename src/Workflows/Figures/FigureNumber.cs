@@ -20,7 +20,7 @@ public readonly record struct FigureNumber(
     public static readonly Text Partial = new("số liệu một phần", "partial data");
 
     /// <summary>Returns the number of events in a period. If the register began within the period, a count of zero is unknown.</summary>
-    /// <param name="begins">the first day that the register knows; null: it knows none</param>
+    /// <param name="begins">the first day for which the register has data; null if it has none</param>
     public static FigureNumber FromEvents(long count, FigurePeriod period, DateOnly? begins) =>
         begins <= period.First || (begins <= period.Last && count > 0) ? new(count) : Unknown;
 
@@ -50,7 +50,7 @@ public readonly record struct FigureNumber(
     public static FigureNumber Sum(IEnumerable<FigureNumber> parts) =>
         parts.Aggregate(Unknown, (sum, part) => new((sum.N ?? 0) + part.N, (sum.Of ?? 0) + part.Of));
 
-    /// <summary>By how much it has changed since another; null where one of them is not known.</summary>
+    /// <summary>Returns this count minus an earlier one. Null if either is unknown.</summary>
     public long? Since(FigureNumber before) => N - before.N;
 
     /// <summary>Describes the change: "down 32", "up 739" or "no change". Null if either number is unknown.</summary>

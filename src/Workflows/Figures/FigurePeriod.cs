@@ -36,7 +36,9 @@ public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
     [JsonIgnore]
     public bool IsYear => this == Year(First.Year);
 
-    /// <summary>As sentences say it: "6 tháng đầu năm 2027", "năm 2027", "từ 01/01/2027 đến 20/11/2027".</summary>
+    /// <summary>
+    /// The name as it is written in a sentence: "6 tháng đầu năm 2027", "năm 2027", "từ 01/01/2027 đến 20/11/2027".
+    /// </summary>
     [JsonIgnore]
     public Text Name =>
         this == Year(First.Year) ? new($"năm {First.Year}", $"{First.Year}")

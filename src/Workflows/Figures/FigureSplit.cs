@@ -4,7 +4,7 @@ namespace Procedures.Figures;
 
 /// <summary>A part of a unit with its own numbers.</summary>
 /// <param name="Id">the organisation's number, a kind or an area; empty: the cells for which it was not entered</param>
-/// <param name="Before">a year earlier; null: the register knows nothing of those days</param>
+/// <param name="Before">the counts a year earlier; null if the register has no data for those days</param>
 public sealed record FigurePart(string Id, Text Name, int Cells, MemberCounts Now, MemberCounts? Before);
 
 /// <summary>The members of a unit by the organisations directly below it, by the kind of place or by area. The parts add up to the whole.</summary>
@@ -69,7 +69,7 @@ public static class FigureSplit
         ];
     }
 
-    /// <summary>In which part of a unit a cell lies on a day; null: in none.</summary>
+    /// <summary>Returns the part of a unit that a cell is in on a day, or null if it is in none.</summary>
     private static string? PartOf(
         string dimension,
         OrganisationId cell,

@@ -13,7 +13,8 @@ public sealed class MemberBook
     /// <summary>The number of cached periods. A board asks for two periods, for one organisation after another.</summary>
     private const int MaxCachedPeriods = 24;
 
-    // stretches of one person lie together, in the order of their days
+    // `newer` has the histories of the `changed` people, and replaces theirs in `settled`. In both arrays, the spans of
+    // one person are adjacent and in date order.
     private readonly ImmutableArray<CountedMember> settled,
         newer;
     private readonly ImmutableHashSet<PersonId> changed;
@@ -34,7 +35,7 @@ public sealed class MemberBook
         begins = new(FindBeginnings);
     }
 
-    /// <param name="spans">those of one person together, in the order of their days</param>
+    /// <param name="spans">the spans of one person must be adjacent and in date order</param>
     public static MemberBook From(IEnumerable<CountedMember> spans) => new([.. spans], [], []);
 
     /// <summary>Returns the book with new histories for some people.</summary>
@@ -55,7 +56,7 @@ public sealed class MemberBook
     /// <summary>Everybody who is a member on a day, once.</summary>
     public IEnumerable<CountedMember> On(DateOnly day) => Stretches().Where(span => span.Covers(day) && span.Counts);
 
-    /// <summary>What happened in a period, and what there is at its end.</summary>
+    /// <summary>Returns the membership changes in a period, and the members at its end.</summary>
     public PeriodMembers ForPeriod(FigurePeriod period)
     {
         if (periods.TryGetValue(period, out var known))
@@ -163,7 +164,7 @@ public sealed class MemberBook
         ImmutableArray<MemberMove>.Builder moves
     )
     {
-        // the last stretch in which the person was counted
+        // the last span in which the person was counted
         CountedMember? last = null;
         for (var at = 0; at < history.Length; at++)
         {

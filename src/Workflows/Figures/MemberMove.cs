@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures;
 
-/// <summary>Somebody came, went, or went from one cell to another.</summary>
+/// <summary>An arrival, a departure, or a move from one cell to another.</summary>
 /// <param name="Who">for an arrival, the member after it; for a departure, the member as last counted</param>
 /// <param name="Day">for an admission, the day of the ceremony; otherwise the day on which the move took effect</param>
 /// <param name="Kind">one of <see cref="MemberMoves"/></param>
@@ -18,7 +18,7 @@ public readonly record struct MemberMove(
 {
     public PersonId Person => Who.Person;
 
-    /// <summary>Where it is counted.</summary>
+    /// <summary>The cell in which the move is counted.</summary>
     public OrganisationId Cell => To ?? From ?? default;
 }
 

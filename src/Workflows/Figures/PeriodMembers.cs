@@ -7,7 +7,7 @@ public readonly record struct CellMembers(OrganisationId Cell, int Members, int 
 
 /// <summary>The data from which a period's figures are counted for any organisation. All members are read only once.</summary>
 /// <param name="Cells">the cells' counts on the period's last day</param>
-/// <param name="Moves">who came and who went in it</param>
+/// <param name="Moves">the arrivals, departures and moves in the period</param>
 /// <param name="Decided">the cell and day of each admission that was decided in the period</param>
 public sealed record PeriodMembers(
     ImmutableArray<CellMembers> Cells,

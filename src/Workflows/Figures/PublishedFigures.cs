@@ -1,6 +1,6 @@
 namespace Procedures.Figures;
 
-/// <summary>A figure as it is published ("told"), which may be hidden.</summary>
+/// <summary>A figure as it is published, which may be hidden.</summary>
 /// <param name="Number">null: the figure is hidden</param>
 /// <param name="IsSmall">the figure is hidden because it is small, and the reader is shown that it is small</param>
 public readonly record struct PublishedFigure(int? Number, bool IsSmall)

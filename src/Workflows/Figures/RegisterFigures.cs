@@ -24,10 +24,11 @@ public sealed record RegisterFigures(
     public MemberCounts CountsOf(OrganisationId unit, FigurePeriod period) =>
         MemberCounts.Count(Members, period, 1, (cell, day) => Tree.IsWithin(cell, unit, day) ? 0 : -1)[0];
 
-    /// <param name="counts">its members, who have been counted already</param>
+    /// <param name="counts">the unit's member counts, if the caller already has them</param>
     public Dictionary<string, FigureNumber> Count(OrganisationId unit, FigurePeriod period, MemberCounts counts)
     {
-        // The register knows no members before it began, and no organisations either: most have no first day of their own.
+        // Before the register began, its members are unknown. Its organisations are unknown too, because most have no
+        // start date.
         var begins = Begins(unit, period);
         var knowsTree = Tree.Find(unit)?.Exists(period.Last) == true && !(begins > period.Last);
         var found = knowsTree ? TreeCounts.Count(unit, Tree, period.Last, Profiles) : [];

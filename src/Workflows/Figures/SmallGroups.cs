@@ -92,7 +92,10 @@ public sealed class SmallGroups
         return IsSmall(figures[row][column]) ? new(null, true) : new(figures[row][column], false);
     }
 
-    /// <summary>The cheapest ring through a figure along which it would be one more, or one less; null when there is none.</summary>
+    /// <summary>
+    /// Finds the cheapest ring that lets a figure change by <paramref name="step"/> (1 or -1). Returns null if there is
+    /// none.
+    /// </summary>
     private (int Cost, List<(int Row, int Column)> Cells)? Ring(int row, int column, int step)
     {
         if (!CanChangeUnnoticed(row, column, step))

@@ -8,12 +8,15 @@ public sealed record TargetPace(long Done, long? Target, DateOnly Today)
     /// <summary>The target, spread evenly over the days of the year. Null without a target, and for a target of zero.</summary>
     public long? Planned => Target > 0 ? Target * Today.DayOfYear / DaysOfYear : null;
 
-    /// <summary>How many are missing by today. It is negative ahead of the plan.</summary>
+    /// <summary>How far the count is behind the plan today. It is negative if the count is ahead.</summary>
     public long? Behind => Planned - Done;
 
     private int DaysOfYear => DateTime.IsLeapYear(Today.Year) ? 366 : 365;
 
-    /// <summary>The days from which the pace is taken: the year so far. Early in the year they reach back into the last one.</summary>
+    /// <summary>
+    /// Returns the days over which the pace is measured: the year so far. Early in the year, the window extends into
+    /// the previous year.
+    /// </summary>
     public static FigurePeriod Window(DateOnly today, int leastDays) =>
         new(today.AddDays(1 - Math.Max(today.DayOfYear, leastDays)), today);
 

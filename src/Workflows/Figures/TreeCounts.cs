@@ -5,7 +5,10 @@ namespace Procedures.Figures;
 /// <summary>Organisations below a unit on a day, each by the type that it had that day.</summary>
 public static class TreeCounts
 {
-    /// <summary>All of them that exist on the day, without the unit itself unless it is a cell.</summary>
+    /// <summary>
+    /// Returns the organisations below the unit that exist on the day. The unit itself is included only if it is a
+    /// cell.
+    /// </summary>
     public static IEnumerable<Organisation> Within(OrganisationId unit, OrganisationDirectory tree, DateOnly day) =>
         tree.WithinAt(unit, day)
             .Select(tree.Get)

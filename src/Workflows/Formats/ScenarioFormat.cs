@@ -16,7 +16,7 @@ internal static class ScenarioFormat
         ]);
 
     /// <summary>The values of a form. A kind with fields of its own may add more while the case runs.</summary>
-    /// <param name="steps">the steps of one id, in all procedures that may be meant</param>
+    /// <param name="steps">the steps that have the same id, from all procedures that the scenario may refer to</param>
     public static ObjectShape DataOf(HumanStep[] steps) =>
         DataOf(steps.SelectMany(step => step.Fields), isOpen: steps.Any(step => !step.BuiltInFields.IsEmpty));
 

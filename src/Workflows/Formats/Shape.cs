@@ -12,7 +12,7 @@ internal abstract class Shape
 }
 
 /// <summary>A value whose inside is not described.</summary>
-/// <param name="types">as JSON Schema names them; none: anything</param>
+/// <param name="types">the allowed types, by their JSON Schema names; if empty, any type is allowed</param>
 internal sealed class ValueShape(params ImmutableArray<string> types) : Shape
 {
     public ImmutableArray<string> Types => types;
@@ -37,7 +37,7 @@ internal sealed record Property(string Name, Shape Shape, string? Description = 
     /// <summary>Set if a kind of step declares it.</summary>
     public StepInput? Input { get; init; }
 
-    /// <summary>It belongs to Elsa or to an editor.</summary>
+    /// <summary>True if it belongs to Elsa or to an editor, so the engine does not read it.</summary>
     public bool IsUnread { get; init; }
 }
 

@@ -7,7 +7,9 @@ namespace Procedures.Formats;
 /// <summary>Finds the properties of a file that the program never reads. Each is a warning whose path starts at the root of the file.</summary>
 public static class UnknownProperties
 {
-    /// <summary>Without one of these, more people can read a case than its author meant.</summary>
+    /// <summary>
+    /// If one of these is misspelt, more people can read a case than the author of the workflow intended.
+    /// </summary>
     private static readonly string[] OfSecrecy = ["private", "class", "circle", "never"];
 
     public static ImmutableArray<DefinitionProblem> List(WorkflowDocument procedure)
@@ -28,7 +30,7 @@ public static class UnknownProperties
 
     /// <summary>Finds values that a scenario gives for fields which the step's form does not have. The engine ignores them.</summary>
     /// <param name="path">where the variant is in its file</param>
-    /// <param name="procedures">those of the cases that ran in it</param>
+    /// <param name="procedures">the definitions of the cases that ran in the variant</param>
     public static IEnumerable<DefinitionProblem> CheckForms(
         ScenarioCase variant,
         string path,
@@ -58,7 +60,9 @@ public static class UnknownProperties
             yield return (step, $"with.{step}", data);
     }
 
-    /// <summary>What cannot be read is left to the readers, which report it.</summary>
+    /// <summary>
+    /// Creates a source whose problems are discarded, because the readers of the file already report them.
+    /// </summary>
     private static Source Root(JsonElement json) => new(json, "$", Problems: []);
 
     private static IEnumerable<DefinitionProblem> Find(Shape format, Source file)

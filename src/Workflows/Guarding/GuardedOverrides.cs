@@ -70,7 +70,7 @@ public sealed class GuardedOverrides(
     {
         var texts = TemplateTexts.On(after.Shipped, after.Layer, entry.From);
         Definition[] users = [.. TemplateKind.UsesOf(entry.Key, texts, workflows).Select(use => use.Definition)];
-        // a template that nobody uses yet may later be used by anybody
+        // a template that no workflow uses yet may later be used by any workflow
         var secrets = SecretsOf(users.Length > 0 ? users : workflows);
         var textsBefore = TemplateTexts.On(before.Shipped, before.Layer, entry.From);
         var newMarks = Marks(texts[entry.Key]).Except(Marks(textsBefore[entry.Key]));

@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
-/// <summary>The posts that can lead to restricted content. They follow from the workflows, never from the cases.</summary>
+/// <summary>
+/// The posts that can give access to restricted content. They are derived from the workflows, never from the cases.
+/// </summary>
 public sealed class GuardedPosts
 {
     private readonly Roles roles;
@@ -33,7 +35,7 @@ public sealed class GuardedPosts
         guarded.UnionWith([.. guarded.SelectMany(role => roles.ChainOf(role))]);
     }
 
-    /// <summary>The same, with the posts that read restricted kinds of records.</summary>
+    /// <summary>Also includes the posts that read restricted kinds of records.</summary>
     public GuardedPosts(Roles roles, IEnumerable<Definition> workflows, RuleBook rules)
         : this(roles, workflows) =>
         guarded.UnionWith(

@@ -5,14 +5,16 @@ using Procedures.Rules;
 
 namespace Procedures.Guarding;
 
-/// <summary>Finds what can show the records of a restricted kind to others than its readers.</summary>
+/// <summary>
+/// Finds workflows and rules that could show records of a restricted kind to people who are not its readers.
+/// </summary>
 public static class GuardedRecords
 {
     /// <summary>Whether the workflow reads or writes such records.</summary>
     public static bool AreUsedBy(WorkflowDocument document, RuleBook rules)
     {
         var mentions = new WorkflowGraph(document, new CheckFacts(rules)).Mentions;
-        // the search by words also covers properties that no check looks into
+        // the text search also covers properties that no check inspects
         var json = document.Json.ToJsonString();
         return AreIn(mentions.SelectMany(mention => mention.References), rules)
             || rules

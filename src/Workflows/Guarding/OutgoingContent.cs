@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
-/// <summary>Decides what may go to another system. A value stays inside unless it is allowed here.</summary>
+/// <summary>Decides what may go to another system. A value is not sent unless this class allows it.</summary>
 public static class OutgoingContent
 {
     private static readonly ImmutableHashSet<string> OpenPaths =
@@ -84,7 +84,9 @@ public static class OutgoingContent
 
     private static IEnumerable<Field> WithInner(Field field) => field.Fields.SelectMany(WithInner).Prepend(field);
 
-    /// <summary>Whether a secret step, outcome or condition leads here with no ordinary step of a person between.</summary>
+    /// <summary>
+    /// Whether a secret step, outcome or condition leads here with no ordinary human step in between.
+    /// </summary>
     private static bool FollowsSecret(Definition definition, string step, HashSet<string> seen) =>
         seen.Add(step)
         && definition.Lines.Any(line =>

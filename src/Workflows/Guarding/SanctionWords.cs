@@ -5,13 +5,16 @@ using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
-/// <summary>An ordinary case may depend on a sanction. People who may not know the sanction read neutral words.</summary>
+/// <summary>
+/// Neutral texts for people who may not see a sanction. They are needed because an ordinary case may depend on a
+/// sanction.
+/// </summary>
 public static class SanctionWords
 {
     internal const string Disciplined = "organisation.disciplined";
     private const string Terms = "terms.";
 
-    /// <summary>Why a grade is not open, worded to follow "vì".</summary>
+    /// <summary>Why a grade is not available, worded to follow "vì".</summary>
     public static readonly Text NeutralReason = new(
         "chưa đủ điều kiện theo quy định",
         "a requirement of the regulations is not met"

@@ -9,6 +9,7 @@ public sealed record MailField(string Id, Text Name, Text Example);
 /// <param name="Label">the text's purpose, as shown in the list</param>
 /// <param name="One">the English text for a count of 1; null if it is the same</param>
 /// <param name="Fields">the merge fields that it may use</param>
+/// <param name="Says">the shipped wording</param>
 public sealed record MailText(string Id, Text Label, Text Says, string? One, ImmutableArray<string> Fields);
 
 /// <summary>
@@ -66,7 +67,7 @@ public sealed partial record MailTemplate(
             .Select(match => match.Groups["name"].Value)
             .FirstOrDefault(name => !text.Fields.Contains(name));
 
-    /// <summary>A text as somebody will read it, with made-up values.</summary>
+    /// <summary>Returns a text with example values in its merge fields.</summary>
     public string Example(string words, Language language) =>
         Merge(words, name => Fields.FirstOrDefault(field => field.Id == name)?.Example.In(language) ?? $"{{{name}}}");
 

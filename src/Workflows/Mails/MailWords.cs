@@ -1,7 +1,7 @@
 namespace Procedures.Mails;
 
 /// <summary>The texts of one email in one language on one day. The office's overrides replace the shipped texts.</summary>
-/// <param name="own">by the ids of texts; null: nothing was changed</param>
+/// <param name="own">the office's texts by id; null if it changed none</param>
 public sealed class MailWords(MailTemplate template, JsonElement? own, Language language)
 {
     /// <summary>Returns one text with its merge fields filled in.</summary>

@@ -15,7 +15,10 @@ public sealed record BoardName(string Name, string Symbol)
 
     internal string AsFlag => $"{Prefix}{Symbol}:{Name}";
 
-    /// <summary>Null if the symbol is the initials of the name, and so follows it.</summary>
+    /// <summary>
+    /// The symbol if it differs from the initials of the name. Otherwise null, so that the symbol changes with the
+    /// name.
+    /// </summary>
     internal string? OwnSymbol => Symbol == InitialsOf(Name) ? null : Symbol;
 
     /// <summary>Returns the board of a profile; null if it has the usual one. Without a symbol, the initials of the name are taken.</summary>

@@ -6,7 +6,10 @@ namespace Procedures.Organisations;
 /// </summary>
 internal static class CellLevels
 {
-    /// <summary>Changes the type of each cell that an act founds or moves across the grassroots level, and says so.</summary>
+    /// <summary>
+    /// Changes the type of each cell that is founded or moved across the grassroots level, and describes this in the
+    /// decision's detail.
+    /// </summary>
     public static OrganisationDecision Adjust(OrganisationDecision decision, OrganisationFacts facts)
     {
         ImmutableArray<Organisation> adjusted =
@@ -22,7 +25,7 @@ internal static class CellLevels
         return decision with { Organisations = adjusted, Detail = Changes.Join(changes.Prepend(decision.Detail)) };
     }
 
-    /// <param name="tree">as it was before the act</param>
+    /// <param name="tree">the tree as it was before the change</param>
     private static Organisation Adjust(Organisation unit, OrganisationDirectory tree)
     {
         var earlierParents = tree.Find(unit.Id)?.Parents ?? [];

@@ -27,7 +27,7 @@ public sealed record Organisation(
     /// </summary>
     public string? Kind { get; init; }
 
-    /// <summary>The place that its papers name before the day: "Mẫu 201, ngày 05 tháng 02 năm 2026".</summary>
+    /// <summary>The place name in the date line of its papers: "Mẫu 201, ngày 05 tháng 02 năm 2026".</summary>
     public string? Place { get; init; }
 
     /// <summary>The symbol after the document type in the numbers of its papers: ĐU, TU.</summary>
@@ -85,7 +85,7 @@ public sealed record Organisation(
     public IEnumerable<string> MarksAt(DateOnly on) =>
         Flags.Where(flag => flag.Covers(on) && IsMark(flag)).Select(flag => flag.Value);
 
-    /// <summary>Former kinds and board names are stored among the flags too.</summary>
+    /// <summary>Returns false for former kinds and board names, which are stored among the flags too.</summary>
     internal static bool IsMark(Dated<string> flag) => !IsFormerKind(flag) && !IsBoard(flag);
 
     private static bool IsBoard(Dated<string> flag) => BoardName.FromFlag(flag.Value) is not null;
@@ -184,7 +184,7 @@ public sealed record BodyMember(
 /// </summary>
 /// <param name="Role">The post through which the person gets it (a substitute gets it through the post of the absent one).</param>
 /// <param name="How"><see cref="AsHolder"/>, <see cref="AsSubstitute"/>, <see cref="AsDeputy"/>, <see cref="OnBehalf"/> or <see cref="Colleague"/>.</param>
-/// <param name="For">The person in whose place it is, when there is one: absent, or concerned by the case.</param>
+/// <param name="For">The person whom they replace, if any. That person is absent, or is concerned by the case.</param>
 public sealed record Holder(
     PersonId Person,
     string Name,

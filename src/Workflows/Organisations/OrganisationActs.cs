@@ -76,7 +76,9 @@ public static partial class OrganisationActs
         };
     }
 
-    /// <summary>The next free code below an organisation, built as those of its neighbours are.</summary>
+    /// <summary>
+    /// Returns the next free code below an organisation, in the same pattern as the codes of its other children.
+    /// </summary>
     public static string NextCode(OrganisationDirectory directory, OrganisationId parent, string type, DateOnly on)
     {
         var above = directory.Get(parent).Code;

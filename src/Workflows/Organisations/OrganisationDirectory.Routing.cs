@@ -115,7 +115,8 @@ public sealed partial class OrganisationDirectory
                     return [.. found.Select(holder => holder with { How = Holder.OnBehalf, For = absentHolder })];
             }
         }
-        // Everybody up to the province is away without a substitute, or on paper: work waits with the provincial officers rather than with nobody.
+        // Everybody up to the province is away without a substitute, or has no account. The task goes to a provincial
+        // officer, so that it still has an assignee.
         IEnumerable<string> last = officers.Contains(Roles.OrganisationOfficer)
             ?
             [
@@ -142,7 +143,8 @@ public sealed partial class OrganisationDirectory
         ];
     }
 
-    // absentHolder: the first holder of the post who cannot act, so that a deputy's task can say in whose place it is
+    // absentHolder: the first holder of the post who cannot act, so that a deputy's task can say whom the deputy
+    // replaces
     private ImmutableArray<Holder> AvailableHolders(
         string wantedRole,
         string role,

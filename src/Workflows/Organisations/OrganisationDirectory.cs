@@ -88,7 +88,7 @@ public sealed partial class OrganisationDirectory
     /// <summary>The province.</summary>
     public OrganisationId Root { get; }
 
-    /// <summary>Which posts and bodies there are.</summary>
+    /// <summary>The kinds of posts and bodies.</summary>
     public PostBook Known { get; }
     public Roles Roles => Known.Roles;
     public Bodies Bodies => Known.Bodies;
@@ -101,7 +101,7 @@ public sealed partial class OrganisationDirectory
 
     public Organisation? Find(OrganisationId id) => organisations.GetValueOrDefault(id);
 
-    /// <summary>An organisation that must exist; refuses an unknown id.</summary>
+    /// <summary>Returns an organisation that must exist. Throws for an unknown id.</summary>
     public Organisation Get(OrganisationId id) =>
         Find(id) ?? throw new KeyNotFoundException($"No organisation has the id {id}.");
 

@@ -60,7 +60,7 @@ public static class OrganisationTypes
     public static bool IsSectional(string type) => type is SectionalCommittee or SubGrassrootsCommittee;
 }
 
-/// <summary>Dated marks of an organisation.</summary>
+/// <summary>The attributes that an organisation can have for a range of dates.</summary>
 public static class OrganisationFlags
 {
     /// <summary>Ủy quyền kết nạp: a grassroots committee that decides on admission itself (to 25-7-2026).</summary>
@@ -74,7 +74,7 @@ public static class OrganisationFlags
     /// <summary>The cell has consent to hold its meetings online.</summary>
     public const string OnlineMeeting = "online-meeting";
 
-    /// <summary>The cell is divided into Party groups, which may meet each by itself.</summary>
+    /// <summary>The cell is divided into Party groups, which may meet separately.</summary>
     public const string PartyGroups = "party-groups";
 
     /// <summary>

@@ -20,7 +20,7 @@ public abstract record RecordEffect : RegisterEffect
 }
 
 /// <summary>Adds a record, such as a congress, a rating or an absence.</summary>
-/// <param name="Record">its kind, of <see cref="RecordKinds"/></param>
+/// <param name="Record">the kind of record, from <see cref="RecordKinds"/></param>
 /// <param name="Until">the last day on which it counts</param>
 /// <param name="Replaces">it replaces the latest record of its kind</param>
 /// <param name="Which">the number of the row that it replaces</param>

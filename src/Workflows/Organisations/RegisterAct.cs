@@ -40,6 +40,7 @@ public abstract record RegisterAct
     [JsonIgnore]
     public virtual PaperMark? On => null;
 
+    /// <summary>The reason that the user gave for the change.</summary>
     [JsonIgnore]
     public virtual string? Why => null;
 }
@@ -95,8 +96,8 @@ public sealed record MoveMember(PersonId Person, OrganisationId To, DateOnly Fro
     public override PaperMark? On => Paper;
 }
 
-/// <summary>Recognised as a full member by a decision on paper.</summary>
-/// <param name="From">official since: the day probation ended</param>
+/// <summary>The person was recognised as a full member by a decision on paper.</summary>
+/// <param name="From">the first day as a full member, which is the day probation ended</param>
 public sealed record RecogniseMember(PersonId Person, DateOnly From, PaperMark? Paper) : MemberAct(Person)
 {
     [JsonIgnore]
@@ -189,7 +190,7 @@ public sealed record MoveOrganisation(
     public override PaperMark? On => Paper;
 }
 
-/// <summary>Merged into another, or dissolved.</summary>
+/// <summary>Ends an organisation: it is merged into another one, or dissolved.</summary>
 /// <param name="LastDay">the last day on which it exists</param>
 /// <param name="Into">for a merger: the organisation that gets its members, children, open cases and later papers</param>
 /// <param name="Keep">posts whose holders keep them at <paramref name="Into"/>; all others end</param>

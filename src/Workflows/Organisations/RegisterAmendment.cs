@@ -16,7 +16,7 @@ public enum MemberEvent
 }
 
 /// <summary>The last event of a kind happened on another day, or not at all.</summary>
-/// <param name="From">the right day; null: it did not happen</param>
+/// <param name="From">the correct day; null: it did not happen</param>
 public sealed record AmendMember(PersonId Person, MemberEvent Event, DateOnly? From, string? Reason) : MemberAct(Person)
 {
     [JsonIgnore]

@@ -42,17 +42,20 @@ public abstract record RegisterEffect
     [JsonIgnore]
     public abstract DateOnly From { get; init; }
 
-    /// <summary>Whom it is about; null: the case's subject.</summary>
+    /// <summary>The person whom the change is about; null: the case's subject.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PersonId? Of { get; init; }
 }
 
-/// <summary>A change to a person's row. Each refuses a record in a state from which the change cannot happen (<see cref="MayApply"/> asks first).</summary>
+/// <summary>
+/// A change to a person's row. Each effect refuses a record whose state does not allow the change. Use
+/// <see cref="MayApply"/> to check first.
+/// </summary>
 public abstract record MemberEffect : RegisterEffect
 {
     private protected MemberEffect() { }
 
-    /// <summary>The last day on which it holds; null: until another change.</summary>
+    /// <summary>The last day on which the change applies; null: until another change.</summary>
     [JsonIgnore]
     public virtual DateOnly? Last => null;
 
@@ -68,14 +71,18 @@ public abstract record MemberEffect : RegisterEffect
         MayApply(record) is { } reason ? throw new InvalidOperationException(reason) : Changed(record);
 
     /// <summary>
-    /// Applies the change to the record of a later stretch of days. A stretch whose state no longer allows the change stays as it is, for
+    /// Applies the change to the record of a later period. A period whose state no longer allows the change stays as it
+    /// is, for
     /// example when an end of membership was entered before an earlier-dated recognition.
     /// </summary>
-    /// <param name="before">the record that the day of the change had before the change</param>
+    /// <param name="before">the record on the day of the change, before the change was applied</param>
     internal MemberRecord CarryInto(MemberRecord record, MemberRecord before) =>
         MayApply(record) is null && Reaches(record, before) ? Changed(record) : record;
 
-    /// <summary>Checks whether the change also applies to a later stretch. A move that is entered late does not undo a later move.</summary>
+    /// <summary>
+    /// Checks whether the change also applies to a later period. A move that is entered late does not undo a later
+    /// move.
+    /// </summary>
     private protected virtual bool Reaches(MemberRecord later, MemberRecord before) => true;
 
     private protected abstract MemberRecord Changed(MemberRecord record);
@@ -176,7 +183,9 @@ public sealed record AdmissionDecisionLapsed([property: JsonRequired] DateOnly F
         };
 }
 
-/// <summary>The ceremony was held in the cell: probationary member as of that day, counted there.</summary>
+/// <summary>
+/// The ceremony was held. From that day the person is a probationary member and is counted in the cell.
+/// </summary>
 public sealed record BecameProbationary(
     [property: JsonRequired] DateOnly JoinDate,
     [property: JsonRequired] DateOnly ProbationEnd,

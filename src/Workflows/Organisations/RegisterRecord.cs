@@ -4,7 +4,7 @@ namespace Procedures.Organisations;
 /// <param name="Id">the row's number; 0 for a row that is not stored yet</param>
 /// <param name="To">the last day on which it counts; null: no end</param>
 /// <param name="Data">what a record of its kind holds, by the names of <see cref="RecordKinds"/></param>
-/// <param name="State">null: it counts; under-review, annulled, returned</param>
+/// <param name="State">under-review, annulled or returned; null for an ordinary record that counts</param>
 public sealed record RegisterRecord(
     long Id,
     string Kind,

@@ -2,7 +2,8 @@ namespace Procedures.Organisations;
 
 /// <summary>A change after which open work may have to be re-routed, with the reason in words.</summary>
 /// <param name="Kind">Determines where to look for the affected work.</param>
-/// <param name="Organisation">Whose posts or place changed; null for <see cref="RoutingChangeKind.Presence"/>.</param>
+/// <param name="Organisation">The organisation whose posts or place changed; null for
+/// <see cref="RoutingChangeKind.Presence"/>.</param>
 /// <param name="People">
 /// The people who had the work before: the holders of the organisation's posts, or the person concerned, and their substitutes.
 /// </param>

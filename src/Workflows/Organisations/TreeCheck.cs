@@ -1,6 +1,6 @@
 namespace Procedures.Organisations;
 
-/// <summary>Checks an act with a past day against the tree of that day and of every later day.</summary>
+/// <summary>Checks a backdated change against the tree of that day and of every later day.</summary>
 internal static class TreeCheck
 {
     /// <summary>Returns what would be impossible on some day, or null. A day that already had a problem before is no reason to refuse.</summary>
@@ -31,7 +31,9 @@ internal static class TreeCheck
             $"{organisation.NameEn} ceased to operate on {organisation.Dissolved.Print()}."
         );
 
-    /// <summary>The days on which something changes about an organisation, or about any that ever stood above it.</summary>
+    /// <summary>
+    /// The days on which something changes about an organisation, or about any organisation that was ever above it.
+    /// </summary>
     private static HashSet<DateOnly> DaysOfChange(OrganisationId id, Func<OrganisationId, Organisation?> find)
     {
         var days = new HashSet<DateOnly>();

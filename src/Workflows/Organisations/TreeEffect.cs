@@ -196,7 +196,9 @@ public sealed record SeatsSet(
     ImmutableArray<Elected> Rows = default
 ) : TreeEffect
 {
-    /// <summary>In place of rows, or of the holder of a post: as it was before the last election.</summary>
+    /// <summary>
+    /// A keyword that replaces the rows, or the holder of a post. It means: as it was before the last election.
+    /// </summary>
     public const string Former = "former";
 
     public override Text? Refusal(TreeContext context) =>

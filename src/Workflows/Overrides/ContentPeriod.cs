@@ -18,8 +18,11 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
 
     public bool Covers(DateOnly day) => !(day < From) && !(day > To);
 
-    /// <summary>Lays the overrides over the shipped content and returns the stretches, oldest first. Days without content are left out.</summary>
-    /// <param name="shipped">ordered by first day; a stretch without a last day ends when the next begins</param>
+    /// <summary>
+    /// Applies the overrides to the shipped content and returns the periods, oldest first. Days without content are
+    /// left out.
+    /// </summary>
+    /// <param name="shipped">ordered by first day; a period without a last day ends when the next begins</param>
     /// <param name="own">the current overrides, ordered by first day</param>
     public static ImmutableArray<ContentPeriod> Lay(
         ImmutableArray<ContentPeriod> shipped,

@@ -3,7 +3,7 @@ using Procedures.Rules;
 namespace Procedures.Overrides;
 
 /// <summary>One item that an office may override, with its shipped content and its overrides.</summary>
-/// <param name="Shipped">the shipped stretches by first day; empty if the office created the item</param>
+/// <param name="Shipped">the shipped periods by first day; empty if the office created the item</param>
 /// <param name="Standing">the current overrides by first day</param>
 public sealed record OverridableItem(
     OverrideKind Kind,
@@ -12,18 +12,19 @@ public sealed record OverridableItem(
     ImmutableArray<OverrideEntry> Standing
 )
 {
-    /// <summary>The stretches that result from the shipped content and the overrides, oldest first.</summary>
+    /// <summary>The periods that result from the shipped content and the overrides, oldest first.</summary>
     public ImmutableArray<ContentPeriod> Laid { get; } = ContentPeriod.Lay(Shipped, Standing);
 
-    /// <summary>Returns the stretch that applies on a day, or null.</summary>
+    /// <summary>Returns the period that applies on a day, or null.</summary>
     public ContentPeriod? On(DateOnly day) => Laid.FirstOrDefault(period => period.Covers(day));
 
-    /// <summary>Returns the stretch to show in a list: the current one, else the next one, else the last one.</summary>
+    /// <summary>Returns the period to show in a list: the current one, else the next one, else the last one.</summary>
     public ContentPeriod Shown(DateOnly today) =>
         On(today) ?? Laid.FirstOrDefault(period => period.From > today) ?? Laid[^1];
 
     /// <summary>
-    /// Returns the first day of the next stretch after a day. A new entry from that day would end there. Null if no stretch begins later.
+    /// Returns the first day of the next period after a day. A new entry from that day would end there. Null if no
+    /// period begins later.
     /// </summary>
     public DateOnly? NextAfter(DateOnly from) =>
         Laid.Select(period => period.From).FirstOrDefault(begins => begins > from);
@@ -85,7 +86,7 @@ public sealed record OverridableItem(
             ? JsonNode.DeepEquals(Translations.WithoutEnglish(element), Translations.WithoutEnglish(other))
             : a is null && b is null;
 
-    /// <summary>Everything of a kind, by key.</summary>
+    /// <summary>Returns all items of a kind, ordered by key.</summary>
     public static IEnumerable<OverridableItem> All(OverrideKind kind, Shipped shipped, OverrideSet overrides)
     {
         var shippedItems = shipped.Read(kind);
@@ -96,7 +97,7 @@ public sealed record OverridableItem(
             .OfType<OverridableItem>();
     }
 
-    /// <summary>Null: neither the program nor the office has it.</summary>
+    /// <summary>Returns the item, or null if it is neither shipped nor entered by the office.</summary>
     public static OverridableItem? Find(OverrideKind kind, string key, Shipped shipped, OverrideSet overrides) =>
         new OverridableItem(kind, key, shipped.Read(kind).GetValueOrDefault(key, []), overrides.Standing(kind.Id, key))
             is { Laid.IsEmpty: false } item

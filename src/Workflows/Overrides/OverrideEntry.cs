@@ -9,8 +9,8 @@ namespace Procedures.Overrides;
 /// <param name="Number">the sequence number, in the order of entry</param>
 /// <param name="Kind">the id of an <see cref="OverrideKind"/>, or <see cref="UploadedEdition.Kind"/></param>
 /// <param name="Key">the item within its kind: the id of a rule, a matter, a role, the name of a template</param>
-/// <param name="From">first day it holds</param>
-/// <param name="To">last day, after which the entry before it holds again; null: until the next one begins</param>
+/// <param name="From">the first day on which it applies</param>
+/// <param name="To">last day, after which the entry before it applies again; null: until the next one begins</param>
 /// <param name="Content">the content in the format of its kind; null: the shipped content applies again from that day</param>
 public sealed record OverrideEntry(
     int Number,

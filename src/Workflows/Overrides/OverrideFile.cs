@@ -67,7 +67,7 @@ public static class OverrideFile
         throw new FormatException("this file type is not supported");
     }
 
-    /// <summary>Null: the file is not one that <see cref="Write"/> made.</summary>
+    /// <summary>Reads an export file. Returns null if the file is not in the format of <see cref="Write"/>.</summary>
     private static Pack? ReadPack(string name, string text)
     {
         if (!name.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
@@ -96,7 +96,7 @@ public static class OverrideFile
             Reason = entry.Reason,
         };
 
-    /// <summary>Returns the stretches of a shipped file that were edited by hand.</summary>
+    /// <summary>Returns the periods of a shipped file that were edited by hand.</summary>
     private static IEnumerable<ProposedOverride> EditedStretches(
         OverrideKind kind,
         string key,

@@ -28,7 +28,7 @@ public abstract class OverrideKind
     /// <summary>Whether an item has a first day and a legal basis. An email's text has no basis.</summary>
     public virtual bool HasBasis => true;
 
-    /// <summary>Returns the shipped items by key, each with its stretches ordered by first day.</summary>
+    /// <summary>Returns the shipped items by key, each with its periods ordered by first day.</summary>
     public abstract IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files);
 
     /// <summary>Returns an item's name for the list.</summary>
@@ -54,7 +54,10 @@ public abstract class OverrideKind
     /// <summary>Returns the item's note on points that still need to be confirmed.</summary>
     public virtual string? NoteOf(JsonElement content) => null;
 
-    /// <summary>Whether an item's page shows the rows of its form beside its sentence, because the sentence does not list them.</summary>
+    /// <summary>
+    /// Whether an item's page shows the rows of its form beside its description, because the description does not list
+    /// them.
+    /// </summary>
     public virtual bool TellsRows => false;
 
     /// <summary>Returns the fields of an item's form. They may use all field types of steps, including rows and conditions.</summary>
@@ -73,18 +76,18 @@ public abstract class OverrideKind
     public virtual string KeyOf(JsonElement typed) =>
         throw new NotSupportedException($"items of type {Id} cannot be created");
 
-    /// <summary>What is wrong with content that did not come from the form; null: nothing.</summary>
+    /// <summary>Validates content that did not come from the form. Returns the error, or null if it is valid.</summary>
     public abstract Text? Fault(string key, JsonElement content, OverrideContext context);
 
-    /// <summary>Where a workflow uses it.</summary>
+    /// <summary>Returns the places where a workflow uses the item.</summary>
     public abstract IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key);
 
     /// <summary>Returns the id of the rule that running deadlines may be counted by. Null if no deadline depends on the item.</summary>
     public virtual string? CountsBy(string key) => null;
 
     /// <summary>Describes what changes for the cases of an organisation. Null if nothing changes, or if the change is the same for all.</summary>
-    /// <param name="before">as it is now</param>
-    /// <param name="after">as it would be</param>
+    /// <param name="before">the context without the change</param>
+    /// <param name="after">the context with the change</param>
     public virtual Text? ChangeFor(
         OrganisationId organisation,
         string key,

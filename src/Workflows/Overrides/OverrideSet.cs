@@ -29,7 +29,7 @@ public sealed class OverrideSet
     /// <summary>The number of the last entry; 0: nothing was entered yet.</summary>
     public int Last => Entries.IsEmpty ? 0 : Entries[^1].Number;
 
-    /// <summary>Returns the layer with more entries, which must have higher numbers.</summary>
+    /// <summary>Returns a set with additional entries, which must have higher numbers.</summary>
     public OverrideSet With(params IEnumerable<OverrideEntry> later) =>
         later.OrderBy(entry => entry.Number).ToImmutableArray() is { IsEmpty: false } more
             ? new([.. Entries, .. more])

@@ -46,7 +46,7 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     public IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Read(OverrideKind kind) =>
         itemsByKind.GetOrAdd(kind, key => key.Shipped(this));
 
-    /// <summary>The files of a folder by name, without their ending.</summary>
+    /// <summary>The files of a folder by name, without their extension.</summary>
     public IEnumerable<(string Name, string Text)> ReadFolder(string folder, string ending) =>
         ReadFolder(Files, folder, ending);
 

@@ -6,7 +6,7 @@ public static class BlankIds
     /// <summary>The id of every blank begins with it.</summary>
     public const string Prefix = "blank:";
 
-    /// <summary>Replaces the words when somebody has chosen to leave a blank for handwriting.</summary>
+    /// <summary>Replaces the text when somebody has chosen to leave a blank for handwriting.</summary>
     public const string LeftBlank = "……";
 
     /// <summary>Whether an id names a blank, and not a free passage.</summary>

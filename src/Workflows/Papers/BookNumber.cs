@@ -57,15 +57,15 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
     private static partial Regex SingleNumber();
 }
 
-/// <summary>Numbers that follow each other.</summary>
+/// <summary>A range of consecutive numbers.</summary>
 public readonly record struct NumberRange(int First, int Last)
 {
     public int Count => Last - First + 1;
 
-    /// <summary>"14", "19–21".</summary>
+    /// <summary>Formats the range: "14" or "19–21".</summary>
     public override string ToString() => First == Last ? $"{First:00}" : $"{First:00}–{Last:00}";
 
-    /// <summary>"14, 19–21".</summary>
+    /// <summary>Formats a list of ranges: "14, 19–21".</summary>
     public static string Written(IEnumerable<NumberRange> ranges) => string.Join(", ", ranges);
 
     public static ImmutableArray<NumberRange> List(IEnumerable<int> serials)

@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Papers;
 
-/// <summary>Finds the usual words that claim an event: something that may happen at a meeting, but does not follow from a step being done.</summary>
+/// <summary>
+/// Finds common phrases which claim that something happened at a meeting, such as "đã thảo luận". A completed step does
+/// not prove that it happened.
+/// </summary>
 internal static partial class EventClaims
 {
     public static IEnumerable<string> Find(string text) => Claim().Matches(text).Select(claim => claim.Value);

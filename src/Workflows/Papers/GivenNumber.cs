@@ -2,7 +2,10 @@ using Procedures.Running;
 
 namespace Procedures.Papers;
 
-/// <summary>The number and the date that another system has given to a paper. Our book records them, and refuses a number twice.</summary>
+/// <summary>
+/// The number and the date that another system has given to a paper. Our book records them, and refuses a number that
+/// it already has.
+/// </summary>
 /// <param name="Number">as it is printed, or only its digits</param>
 /// <param name="Date">a step that has a field for the date reads it from its form instead</param>
 public sealed record GivenNumber(string Number, DateOnly Date)
@@ -10,7 +13,8 @@ public sealed record GivenNumber(string Number, DateOnly Date)
     private const int MaxLength = 40;
 
     /// <summary>
-    /// The signed file is that of the step's lapsed paper, so that paper's number was mistyped if it differs from this one.
+    /// True if the signed file is the same as that of the step's lapsed paper. If that paper has a different number,
+    /// its number was mistyped.
     /// </summary>
     public bool IsOfLapsedPaper { get; init; }
 

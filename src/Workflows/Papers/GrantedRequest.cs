@@ -36,7 +36,7 @@ internal static class GrantedRequest
             return setsAmounts ? typed.Where(field => field.HoldsMoney()) : [];
         }
 
-        // what was entered before a return, at a step that the case has not passed again, was not granted
+        // After a return, the values of a step count as granted only if the case has passed that step again.
         string FormOf(HumanStep step, IEnumerable<Field> fields) =>
             Block("unless", $"{step.Id}.{PaperWords.IsLapsed}", string.Concat(fields.Select(field => Of(step, field))));
 

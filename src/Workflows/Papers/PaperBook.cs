@@ -15,7 +15,7 @@ public readonly record struct PaperBook(OrganisationId Issuer, string Series, in
         var currentTerm = term is { } first && first <= day ? ForTerm(first) : 0;
         if (begun >= SmallestDateNumber)
             return Math.Max(begun.Value, currentTerm);
-        // an office that numbers by year continues so until it enters the next number of its term's book
+        // an office that numbers by year keeps doing that until it enters the next number of its term's book
         return begun is null && currentTerm > 0 ? currentTerm : day.Year;
     }
 

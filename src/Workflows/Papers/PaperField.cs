@@ -17,10 +17,10 @@ public sealed record PaperField(string Path, Text Label, Text Group)
     /// <summary>The columns, if the field is a list of rows. A row without named columns is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
-    /// <summary>It prints an amount with its unit.</summary>
+    /// <summary>True if the field prints an amount with its unit.</summary>
     internal bool IsMoney { get; init; }
 
-    /// <summary>The markup of a table, if the field is one. A table cannot stand inside a paragraph.</summary>
+    /// <summary>The markup of a table, if the field is one. A table cannot be inside a paragraph.</summary>
     internal string? Table { get; init; }
 
     /// <summary>The Handlebars markup that is inserted when the field is chosen.</summary>
@@ -45,7 +45,7 @@ internal static class CommonFields
         Subject = new("Người hoặc tổ chức được xét", "Case subject"),
         Rows = new("Danh sách", "Lists");
 
-    /// <summary>Every row of a list has it.</summary>
+    /// <summary>The number of a row. Every row of a list has this field.</summary>
     public static readonly PaperField RowNumber = new("no", new("Số thứ tự", "No."), Rows);
 
     public static readonly ImmutableArray<PaperField> All =

@@ -16,7 +16,7 @@ public sealed class PaperFields
     private PaperFields(Definition definition, RuleBook? rules) => (this.definition, this.rules) = (definition, rules);
 
     /// <param name="uses">the papers that use the template; only fields that all of them have are listed. If empty, the common fields are listed</param>
-    /// <param name="rules">define what choices and points consist of</param>
+    /// <param name="rules">the rules that define the options of choices and the parts of scores</param>
     public static ImmutableArray<PaperField> Build(
         IReadOnlyCollection<(Definition Definition, PrintedPaper Paper)> uses,
         RuleBook? rules
@@ -149,7 +149,7 @@ public sealed class PaperFields
                 var committee = NestedLabel(field.Label, new("tên cấp ủy", "its committee"));
                 return [new(path, field.Label, group), new(path + PaperWords.Committee, committee, group)];
             default:
-                // a choice from the rows of an earlier step has their fields
+                // if the user chooses one of an earlier step's rows, the fields of that row are offered too
                 var chosen = field.OptionsFrom?.Split('.') is [var step, var repeat]
                     ? FormOf(step).FirstOrDefault(other => other.Id == repeat)?.Fields ?? []
                     : [];

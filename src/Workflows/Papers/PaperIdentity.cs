@@ -16,7 +16,9 @@ public static class PaperIdentity
     private const string CommitteeMinutesRule = "papers.number-minutes.committee";
     private const string OtherPapersRule = "papers.number-by-hand";
 
-    /// <summary>Returns the organisation that issues a paper; null if there is none, so the case's own issues it.</summary>
+    /// <summary>
+    /// Returns the organisation that issues a paper; null if there is none. The case's organisation then issues it.
+    /// </summary>
     /// <param name="named">the issuer as the workflow names it</param>
     /// <param name="handler">the organisation for which the step is done</param>
     /// <param name="votingBody">the organisation whose body voted at the step</param>
@@ -57,7 +59,8 @@ public static class PaperIdentity
     ) => PaperSeries.Resolve(SeriesOfBody(named, body), issuer, tree, on);
 
     /// <summary>
-    /// Whether a paper that gets no number here has room for a handwritten one. The office chooses.
+    /// Whether a paper that the system does not number has room for a handwritten number. The office sets this in its
+    /// rules.
     /// </summary>
     /// <param name="series">the series in which the paper is issued</param>
     public static bool TakesNumber(string series, RuleBook rules, DateOnly on)

@@ -49,7 +49,10 @@ public static class PaperSeries
     /// <summary>Whether the series is that of a cell or a committee itself, and not of an organ.</summary>
     public static bool IsOfOrganisation(string series) => SymbolOf(series) is Cell or Committee or Province;
 
-    /// <summary>Whether a workflow's series follows the issuer. That of a congress, and one with a symbol of the office's own, does not.</summary>
+    /// <summary>
+    /// Whether a workflow's series follows the issuer. The series of a congress does not, nor does a series with a
+    /// custom symbol.
+    /// </summary>
     public static bool FollowsIssuer(string series) =>
         IsOfOrganisation(series) || IsOfBoard(series) || IsOfCommission(series);
 

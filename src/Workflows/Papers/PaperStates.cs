@@ -22,7 +22,7 @@ public enum PaperState
     /// <summary>Reserved for a future paper.</summary>
     Held,
 
-    /// <summary>Given, and taken back before the paper went out. Never given again.</summary>
+    /// <summary>The number was assigned, and cancelled before the paper was sent. It is never used again.</summary>
     Cancelled,
 
     /// <summary>The paper is no longer valid.</summary>

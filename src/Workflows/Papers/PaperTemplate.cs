@@ -9,10 +9,13 @@ namespace Procedures.Papers;
 /// <param name="Line">the line in the template's text, from 1</param>
 public sealed record TemplatePlace(string Path, ImmutableArray<string> Rows, bool Each = false, int Line = 1)
 {
-    /// <summary>The places that decide whether anything is printed here. A place that opens a block has only those around it.</summary>
+    /// <summary>
+    /// The placeholders that decide whether anything is printed here. For a placeholder that opens a block, these are
+    /// only the enclosing conditions.
+    /// </summary>
     internal ImmutableArray<TemplatePlace> Conditions { get; init; } = [];
 
-    /// <summary>The place opens a block, so its value is only tested.</summary>
+    /// <summary>True if the placeholder opens a block, so its value is only tested.</summary>
     internal bool OpensBlock { get; init; }
 }
 
@@ -33,7 +36,7 @@ public sealed record TemplateFault(int Line, string Vi, string En)
 /// </summary>
 /// <param name="Places">every path it names, in order</param>
 /// <param name="Parts">the templates that it includes</param>
-/// <param name="Faults">what cannot be read in it</param>
+/// <param name="Faults">the syntax errors in the template</param>
 public sealed partial record PaperTemplate(
     ImmutableArray<TemplatePlace> Places,
     ImmutableArray<TemplatePart> Parts,

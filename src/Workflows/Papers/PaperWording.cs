@@ -16,7 +16,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     private const string Minutes = "minutes";
     private const int MaxCharacters = 10_000;
 
-    /// <summary>What a wording may name: the fields that print something.</summary>
+    /// <summary>Returns the merge fields that a wording may use: all except the flags.</summary>
     public static ImmutableArray<PaperField> FieldsOf(Definition definition, PrintedPaper paper) =>
         [.. PaperFields.Build([(definition, paper)], rules: null).Where(field => !field.IsAsked)];
 
@@ -45,7 +45,9 @@ public sealed partial record PaperWording(string Pattern, string About, string B
         string TextOf(string property) => Spelling.Normalize(source[property].Text ?? "");
     }
 
-    /// <summary>The text of its template. Only the known fields become marks; all else stays text.</summary>
+    /// <summary>
+    /// Converts the wording to a template. Only known fields become Handlebars marks. Everything else stays text.
+    /// </summary>
     public string ToTemplate(IEnumerable<PaperField> fields)
     {
         var known = fields.ToDictionary(field => field.Path);
@@ -124,7 +126,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     [GeneratedRegex(FieldPattern)]
     internal static partial Regex FieldMark();
 
-    /// <summary>A field, or a sign that means something to HTML or Handlebars.</summary>
+    /// <summary>A field, or a character that has a special meaning in HTML or Handlebars.</summary>
     [GeneratedRegex(FieldPattern + MoneyInWords.TypedUnit + @"|[{}<>&\\]")]
     private static partial Regex FieldOrSign();
 

@@ -8,7 +8,8 @@ namespace Procedures.Papers;
 /// letters) are printed from what a step or an interrupt recorded.
 /// </summary>
 /// <param name="Of">the steps and interrupts that it is printed from</param>
-/// <param name="Template">name of the file in <c>workflows/templates</c>, without its ending; null: none is chosen</param>
+/// <param name="Template">name of the file in <c>workflows/templates</c>, without its extension; null: none is
+/// chosen</param>
 public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string> Of, string? Template)
 {
     /// <summary>The paper is printed only for these outcomes. Empty means all outcomes.</summary>
@@ -17,7 +18,10 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>The paper is printed only if this field of its step has a value; null: it needs none.</summary>
     public string? Needs { get; init; }
 
-    /// <summary>A place word, "handler", or "body": the organisation whose body voted.</summary>
+    /// <summary>
+    /// Who issues the paper: the name of a place such as "cell", or "handler", or "body" for the organisation whose
+    /// body voted.
+    /// </summary>
     public string Issuer { get; init; } = "cell";
 
     /// <summary>Letters after the number: NQ/CB.</summary>
@@ -29,7 +33,7 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>The field into which the user types its number; null: the number is written by hand, or comes from the register.</summary>
     public string? NumberField { get; init; }
 
-    /// <summary>A repeat: one paper for each row.</summary>
+    /// <summary>The id of a repeat field. One paper is printed for each of its rows.</summary>
     public string? Rows { get; init; }
 
     /// <summary>
@@ -43,16 +47,16 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>Rule ids whose legal basis it cites, or <see cref="ByCompetence"/>.</summary>
     public ImmutableArray<string> Grounds { get; init; } = [];
 
-    /// <summary>Words that are written in the workflow, in place of a template.</summary>
+    /// <summary>Plain text that is written in the workflow and is used instead of a template.</summary>
     public PaperWording? Wording { get; init; }
 
     /// <summary>The text of its template, as reworded in the workflow. It replaces the text of <see cref="Template"/> for this paper.</summary>
     public string? Html { get; init; }
 
-    /// <summary>Ground: the row of the competence table.</summary>
+    /// <summary>A value for <see cref="Grounds"/>: the paper cites the row of the competence table.</summary>
     public const string ByCompetence = "competence";
 
-    /// <summary>Issuer: the organisation whose body voted.</summary>
+    /// <summary>A value for <see cref="Issuer"/>: the organisation whose body voted.</summary>
     public const string Body = "body";
 
     /// <summary>Returns the template text that the workflow itself holds; null if the paper uses a template of the office.</summary>

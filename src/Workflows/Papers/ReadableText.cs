@@ -14,7 +14,9 @@ internal sealed partial class ReadableText((Definition Definition, PrintedPaper 
     public Text LabelOf(string path) =>
         Labels.GetValueOrDefault(path) ?? (use is { } known ? NamedField.LabelOf(known.Definition, path) : new(path));
 
-    /// <summary>A paper is Vietnamese, and so are the names of its fields.</summary>
+    /// <summary>
+    /// Returns the paragraphs as plain text. Papers are in Vietnamese, so fields get their Vietnamese names.
+    /// </summary>
     public string[] ParagraphsOf(string html)
     {
         var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, WordsOf));

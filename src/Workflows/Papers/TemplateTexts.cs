@@ -24,7 +24,7 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
 
     public IEnumerable<string> Names => shipped.Keys.Union(own.Keys);
 
-    /// <summary>Null: there is no such template.</summary>
+    /// <summary>The text of a template; null if there is no such template.</summary>
     public string? this[string name] => own.GetValueOrDefault(name) ?? shipped.GetValueOrDefault(name);
 
     public PaperTemplate? Read(string name) =>

@@ -3,7 +3,9 @@ using Procedures.Steps;
 
 namespace Procedures.Publishing;
 
-/// <summary>Finds the new steps of a version that lie behind a running case, by the lines alone.</summary>
+/// <summary>
+/// Finds the new steps of a version that a running case has already passed. It looks only at the connections.
+/// </summary>
 public sealed class PassedSteps(Definition next)
 {
     private readonly ForwardOrder order = new(next);

@@ -4,7 +4,9 @@ using Procedures.Rules;
 
 namespace Procedures.Records;
 
-/// <summary>A record of an office's kind, with the member or the organisation that it is about.</summary>
+/// <summary>
+/// A record of a kind that the office has defined, with the member or the organisation that it is about.
+/// </summary>
 public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, OrganisationId? Organisation)
 {
     /// <summary>The value that names the keeping organisation.</summary>
@@ -49,7 +51,7 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
         return lastDay is null || record.To <= lastDay ? record : record with { To = lastDay };
     }
 
-    /// <summary>The records that no later one with the same subject and the same keys follows.</summary>
+    /// <summary>Returns the latest record for each combination of subject, keeping organisation and keys.</summary>
     internal static IEnumerable<KeptRecord> WithoutFollower(IEnumerable<KeptRecord> records, RecordRule kind) =>
         records
             .GroupBy(record => (record.Subject, record.KeptBy, record.Key(kind)))

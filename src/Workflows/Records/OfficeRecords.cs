@@ -10,7 +10,10 @@ public static class OfficeRecords
 
     public static string RuleOf(string kind) => Prefix + kind;
 
-    /// <summary>Null for an unknown kind, and for a built-in one: no rule can redefine sanctions.</summary>
+    /// <summary>
+    /// Returns a kind that the office has defined. Null for an unknown or a built-in kind, so that no rule can redefine
+    /// a built-in kind such as sanctions.
+    /// </summary>
     public static RecordRule? OfficeKind(this RuleBook rules, string kind, DateOnly on) =>
         RecordKinds.Find(kind) is null && rules.TryAt(RuleOf(kind), on, out var rule)
             ? rule.Content as RecordRule

@@ -16,7 +16,7 @@ public sealed class RecordCounter(
 {
     private DateOnly Day => period.Last;
 
-    /// <param name="records">all records that the reader may know there, ended ones too</param>
+    /// <param name="records">all records of the organisation that the reader may see, including ended ones</param>
     public RecordCount Count(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
     {
         var all = Measure(figure, records);
@@ -27,7 +27,7 @@ public sealed class RecordCounter(
         return all with { Parts = [.. parts.Where(part => !part.Count.Records.IsEmpty)] };
     }
 
-    /// <summary>None for a field that is no choice.</summary>
+    /// <summary>Returns the options of a choice field; empty for any other field.</summary>
     public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.List(Rule(kind.Field(field)?.Options));
 
     private RecordCount Measure(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
@@ -57,7 +57,7 @@ public sealed class RecordCounter(
         };
     }
 
-    /// <summary>An office names an option by its words, and a file may name it by its id.</summary>
+    /// <summary>An office names an option by its Vietnamese label, and a file may name it by its id.</summary>
     private Func<KeptRecord, bool> Filter(RecordFigure figure)
     {
         if (figure.Where is not { } field)

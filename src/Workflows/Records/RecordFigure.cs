@@ -15,10 +15,10 @@ public sealed record RecordFigure(string Vi, string En, RecordMeasure Measure)
     /// <summary>A choice field: the figure is also given for each of its options.</summary>
     public string? By { get; init; }
 
-    /// <summary>Only those records count whose field of this id has the value <see cref="Is"/>.</summary>
+    /// <summary>The id of a filter field. A record counts only if this field has the value <see cref="Is"/>.</summary>
     public string? Where { get; init; }
 
-    /// <summary>Null: the field must be empty.</summary>
+    /// <summary>The value that the filter field must have; null if the field must be empty.</summary>
     public string? Is { get; init; }
 
     /// <summary>The rule with the age, the months ahead, or the number of records that are due in a year.</summary>
@@ -27,7 +27,7 @@ public sealed record RecordFigure(string Vi, string En, RecordMeasure Measure)
     /// <summary>The rule that applies instead to members of the provincial committee.</summary>
     public string? ProvinceRule { get; init; }
 
-    /// <summary>The post whose holders owe records.</summary>
+    /// <summary>The post whose holders must provide records.</summary>
     public string? Post { get; init; }
 
     /// <summary>A rule that is shown beside the figure as its aim.</summary>
@@ -77,7 +77,7 @@ public enum RecordMeasure
     [JsonStringEnumMemberName("coverage")]
     Coverage,
 
-    /// <summary>The records of the holders of a post, out of those that they owe.</summary>
+    /// <summary>The records of the holders of a post, out of the number that is required of them.</summary>
     [JsonStringEnumMemberName("due")]
     Due,
 }

@@ -11,7 +11,7 @@ internal sealed record AnswerStep : TaskStep
 
     internal bool HasQuestions { get; private init; }
 
-    // the units below have got their day
+    // these cannot be corrected, because the units below already have the request and its due date
     internal override ImmutableArray<string> Uncorrectable => [RequestFields.PassTo, RequestFields.PassDue];
 
     /// <summary>Returns the step with a field for each question that is asked, after the guidance.</summary>

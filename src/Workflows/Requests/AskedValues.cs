@@ -32,7 +32,8 @@ public static class AskedValues
     /// <summary>Returns all questions of the request that a case answers; empty for any other case.</summary>
     public static ImmutableArray<Question> QuestionsOf(CaseState answer) => QuestionsOf(answer.Parent?.Given);
 
-    /// <param name="given">the values of a launched campaign; empty is returned if it is no request</param>
+    /// <param name="given">the values of a launched campaign; the result is empty if the campaign is not a
+    /// request</param>
     public static ImmutableArray<Question> QuestionsOf(ImmutableSortedDictionary<string, JsonElement>? given) =>
         Question.ListOf(given?.GetValueOrDefault(Questions));
 

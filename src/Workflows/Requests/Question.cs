@@ -54,7 +54,7 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
             QuestionKind.File => Required(FieldType.File),
             QuestionKind.Table => new(Id, FieldType.Repeat, new(Text))
             {
-                // a key field is not folded away
+                // a key field is never collapsed on the page
                 Key = true,
                 Help = new("Không có thì để trống.", "Leave it empty if there are none."),
                 MaxItems = MaxRows,

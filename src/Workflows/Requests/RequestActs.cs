@@ -5,10 +5,15 @@ using Procedures.Steps;
 
 namespace Procedures.Requests;
 
-/// <summary>What the engine does for a request by itself: it sends the first form, passes a request on, and repeats it.</summary>
+/// <summary>
+/// What the engine does automatically for a request: it sends the first form, passes a request on, and repeats it.
+/// </summary>
 internal sealed class RequestActs(Run run) : RunPart(run)
 {
-    /// <summary>A request that opens with its questions is sent in the same act. So is a request that goes through a committee.</summary>
+    /// <summary>
+    /// A request that opens with its questions is sent in the same command. So is a request that goes through a
+    /// committee.
+    /// </summary>
     internal void Begin(OpenCase open)
     {
         if (Definition.RequestRole is not { } role || State.WorkItems.Values.FirstOrDefault() is not { } item)
@@ -37,7 +42,7 @@ internal sealed class RequestActs(Run run) : RunPart(run)
         }
         catch (RefusedException) when (By.Person is null)
         {
-            // nobody reads a refusal that the clock gets, so the form waits for a person
+            // nobody would see the refusal of an automatic action, so the form stays open for a person
         }
     }
 

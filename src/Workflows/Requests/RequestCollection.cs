@@ -8,7 +8,8 @@ namespace Procedures.Requests;
 
 /// <summary>
 /// The consultation of a request, or of an answer that is passed on. It opens an answer for each unit, and takes answers until its case
-/// ends it. It leaves once by "complete", when all have answered, and the workflow leads it back here.
+/// ends it. When all units have answered, the case takes the outcome "complete" once, and the workflow leads it back to
+/// this step.
 /// </summary>
 internal sealed record RequestCollection : SubCases
 {

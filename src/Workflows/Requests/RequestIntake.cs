@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Requests;
 
-/// <summary>The form of a request. It checks what the single fields cannot, and records the <see cref="RequestSeries"/>.</summary>
+/// <summary>
+/// The form of a request. It makes the checks that a single field cannot make, and records the
+/// <see cref="RequestSeries"/>.
+/// </summary>
 internal sealed record RequestIntake : Intake
 {
     /// <summary>The property of a repetition's opening data that holds its <see cref="RequestSeries"/>.</summary>
@@ -17,7 +20,7 @@ internal sealed record RequestIntake : Intake
     internal RequestIntake(Intake configured)
         : base(configured) { }
 
-    // the units have got the request as it was sent
+    // nothing can be corrected, because the units already have the request as it was sent
     internal override ImmutableArray<string> Uncorrectable => [.. Fields.Select(formField => formField.Id)];
 
     public override ImmutableArray<RecordPath> Paths =>

@@ -25,7 +25,9 @@ public static class RequestRights
         AskedValues.GetValue(answer, AskedValues.FirstAsker).Whole is { } asker
         && MayReturn(person, answer.Organisation, new(asker), tree, day);
 
-    /// <summary>The same for a unit's answer to the request of <paramref name="firstAsker"/>.</summary>
+    /// <summary>
+    /// Whether the person may return a unit's answer to the request of <paramref name="firstAsker"/>.
+    /// </summary>
     public static bool MayReturn(
         PersonId person,
         OrganisationId unit,

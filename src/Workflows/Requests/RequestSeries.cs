@@ -3,7 +3,8 @@ using Procedures.Deadlines;
 namespace Procedures.Requests;
 
 /// <summary>
-/// The days of a request that repeats. They are counted from the first request, so the 31st comes back after February.
+/// The days of a request that repeats. They are counted from the first request, so a series that starts on the 31st
+/// returns to the 31st after February.
 /// </summary>
 /// <param name="Officer">who sent the first request; null: the system did</param>
 public sealed record RequestSeries(PersonId? Officer, DateOnly FirstSentOn, DateOnly FirstDue)

@@ -17,7 +17,7 @@ public enum RequestScope
     /// </summary>
     Cells,
 
-    /// <summary>The units that the officer has ticked. None of them lies within another.</summary>
+    /// <summary>The units that the officer has ticked. None of them is below another.</summary>
     Chosen,
 }
 
@@ -89,7 +89,7 @@ public sealed record UnitRequest(string Name, ImmutableArray<Question> Questions
     public bool GoesThroughCommittees(OrganisationId asker, OrganisationDirectory tree) =>
         Scope == RequestScope.Cells && asker == tree.Root;
 
-    /// <summary>Returns the units whose answers the request adds up. None of them lies within another.</summary>
+    /// <summary>Returns the units whose answers the request adds up. None of them is below another.</summary>
     public IEnumerable<OrganisationId> UnitsOf(OrganisationId asker, OrganisationDirectory tree, DateOnly day) =>
         Scope == RequestScope.Chosen ? Units : UnitsIn(Scope, asker, tree, day);
 

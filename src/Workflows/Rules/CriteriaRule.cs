@@ -23,7 +23,7 @@ public sealed record CriteriaRule(ImmutableArray<Criterion> Criteria, ImmutableA
                 ]
         );
 
-    /// <summary>The groups in the order of their criteria, with their words.</summary>
+    /// <summary>The groups in the order of their criteria, with their names.</summary>
     [JsonIgnore]
     public IEnumerable<CriteriaGroup> InOrder =>
         Criteria

@@ -30,7 +30,7 @@ public sealed record GradesRule(
 
 /// <summary>A grade, or a form of discipline.</summary>
 /// <param name="ToPropose">the threshold rule for a body that may only propose the grade; null: the same as for deciding</param>
-/// <param name="ShortVi">head of a column: "Xuất sắc"</param>
+/// <param name="ShortVi">the column heading: "Xuất sắc"</param>
 public sealed record Grade(
     string Id,
     string Vi,
@@ -51,7 +51,7 @@ public sealed record Grade(
     public Text Short => new(ShortVi ?? Vi, ShortEn ?? En);
 }
 
-/// <summary>Whether votes that are added up may end at a grade.</summary>
+/// <summary>Whether a grade can be the result when votes are added up from grade to grade.</summary>
 [JsonConverter(typeof(EnumNameConverter<Accumulates>))]
 public enum Accumulates
 {
@@ -80,7 +80,7 @@ public sealed record BandsRule(ImmutableArray<Band> Bands) : RuleContent
     public Band? Find(decimal points) => Bands.FirstOrDefault(band => points >= band.From);
 }
 
-/// <param name="From">the fewest points that reach it</param>
+/// <param name="From">the minimum points for this band</param>
 public sealed record Band(string Id, string Vi, string En, decimal From)
 {
     [JsonIgnore]

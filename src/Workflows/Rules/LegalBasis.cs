@@ -28,7 +28,7 @@ public sealed record LegalBasis(string Type, string Issuer, string Number, DateO
     [JsonIgnore]
     internal string? ReplacedBy { get; init; }
 
-    /// <summary>With the place in the document: "điểm 3.7a, 06-HD/TW, 9-6-2025".</summary>
+    /// <summary>The citation with the article or point: "điểm 3.7a, 06-HD/TW, 9-6-2025".</summary>
     [JsonIgnore]
     public string Citation => Article is null ? ToString() : $"{Article}, {this}";
 

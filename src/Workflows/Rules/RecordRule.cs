@@ -7,7 +7,8 @@ namespace Procedures.Rules;
 
 /// <summary>A kind of record that an office defines. The id of the rule is "record." and the id of the kind.</summary>
 /// <param name="OfOrganisations">false: its records are about members</param>
-/// <param name="EndedBy">a built-in kind: a later record of it about the same subject ends this one</param>
+/// <param name="EndedBy">a built-in kind of record; a later record of that kind about the same subject ends a record of
+/// this kind</param>
 public sealed record RecordRule(string Vi, string En, bool OfOrganisations = false, string? EndedBy = null)
     : RuleContent
 {

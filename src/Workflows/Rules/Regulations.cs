@@ -28,7 +28,9 @@ public sealed class Regulations
     /// <summary>The generations of each regulation, oldest first.</summary>
     private readonly Generation[][] regulations;
 
-    /// <summary>By the number and date of each generation. Every lookup of a rule value asks.</summary>
+    /// <summary>
+    /// An index by the number and date of each generation, because every lookup of a rule value reads it.
+    /// </summary>
     private readonly Dictionary<(string Number, DateOnly Date), Place> places = [];
 
     /// <param name="FirstLater">the index of the first generation that replaces this one</param>

@@ -52,7 +52,9 @@ public sealed class RuleBook
     /// <summary>All values, by id, scope and first day. Overrides that a later one replaced are left out.</summary>
     public IReadOnlyCollection<RuleValue> All { get; }
 
-    /// <summary>Which text replaced which, with those that the office has put in force.</summary>
+    /// <summary>
+    /// Which edition of a regulation replaced which, including the editions that the office has put in force.
+    /// </summary>
     public Regulations Regulations { get; }
 
     private IReadOnlyDictionary<string, bool>? Flags { get; init; }
@@ -188,7 +190,7 @@ public sealed class RuleBook
                 if (document.RootElement.TryGetProperty("rules", out var rules))
                     return rules.Deserialize<ImmutableArray<RuleValue>>(RuleJson.Strict);
                 if (document.RootElement.TryGetProperty("rows", out _))
-                    return []; // the competence table lies beside the rules
+                    return []; // the competence table is in the same folder as the rules
             }
         }
         catch (Exception exception) when (exception is JsonException or ArgumentException)

@@ -62,7 +62,7 @@ public sealed record DurationRule(Duration Duration, string? CountedFrom = null,
     internal override RuleForm Form => RuleForms.Duration;
 }
 
-/// <summary>A whole number: members, rounds, completed months. The rule's words say of what.</summary>
+/// <summary>A whole number: members, rounds, completed months. The rule's sentence says what is counted.</summary>
 public sealed record CountRule(int Count) : RuleContent
 {
     /// <summary>The least that an office may enter; null: zero.</summary>

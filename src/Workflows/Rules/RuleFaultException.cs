@@ -13,7 +13,9 @@ public abstract class RuleFaultException : Exception
     public Text Sentence { get; }
 }
 
-/// <summary>No value of this rule holds on this day. The rule is misspelt, or the day lies before the oldest text that we know.</summary>
+/// <summary>
+/// No value of this rule holds on this day. The rule is misspelt, or the day is before the oldest text that we know.
+/// </summary>
 public sealed class RuleNotInForce(string ruleId, DateOnly on)
     : RuleFaultException(
         new(
@@ -26,7 +28,9 @@ public sealed class RuleNotInForce(string ruleId, DateOnly on)
     public DateOnly On { get; } = on;
 }
 
-/// <summary>The rule holds something else than the step asks of it: a share where a number of days is wanted.</summary>
+/// <summary>
+/// The rule has a different kind of content than the step needs, such as a share instead of a number of days.
+/// </summary>
 public sealed class UnfitRule(string ruleId, string holds, string asked)
     : RuleFaultException(
         new(

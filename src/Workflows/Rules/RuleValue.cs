@@ -9,9 +9,10 @@ namespace Procedures.Rules;
 /// </summary>
 /// <param name="Version">distinguishes the values of one id; a case records it with the id</param>
 /// <param name="Basis">null where the value is our own assumption; <paramref name="Note"/> then says why</param>
-/// <param name="From">first day it holds</param>
-/// <param name="To">last day it holds; open when null, until a newer value of the same id and scope begins</param>
-/// <param name="Scope">"country", or the code of a province, whose value goes before the country's</param>
+/// <param name="From">the first day on which it applies</param>
+/// <param name="To">the last day on which it applies; null: it applies until a newer value of the same id and scope
+/// begins</param>
+/// <param name="Scope">"country", or the code of a province, whose value takes precedence over the national one</param>
 /// <param name="Vi">what the value says, in words</param>
 /// <param name="ShortVi">the wording for sentences where the content itself does not read well: "18 tuổi" for 216 months</param>
 public sealed record RuleValue(

@@ -3,8 +3,9 @@ using Procedures.Overrides;
 namespace Procedures.Rules;
 
 /// <summary>
-/// An edition that the office has put in force. It is stored as an <see cref="OverrideEntry"/>, so that a paper knows only
-/// what was entered before it. The key names the uploaded text. A later entry corrects it, or withdraws it.
+/// An edition that the office has put in force. It is stored as an <see cref="OverrideEntry"/>, so that a paper uses
+/// only the editions that were entered before it. The key names the uploaded text. A later entry corrects it, or
+/// withdraws it.
 /// </summary>
 public sealed record UploadedEdition(Generation Edition, Generation? Replaces)
 {
@@ -36,7 +37,7 @@ public sealed record UploadedEdition(Generation Edition, Generation? Replaces)
         ];
 }
 
-/// <summary>What the office has said about one uploaded text.</summary>
+/// <summary>All that the office has entered about one uploaded text, including corrections.</summary>
 /// <param name="Versions">in the order of entry</param>
 public sealed record UploadedEditionHistory(string Key, ImmutableArray<UploadedEdition> Versions, bool IsWithdrawn)
 {

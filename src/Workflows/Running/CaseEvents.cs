@@ -36,7 +36,7 @@ public sealed record CaseOpened(
     /// <summary>The step of another case that opened it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 
-    /// <summary>Whether the workflow defines the people with access to the case (its circle).</summary>
+    /// <summary>Whether the workflow defines the people with access to the case.</summary>
     public bool HasCircle { get; init; }
 
     internal CaseState Open() =>
@@ -125,7 +125,7 @@ public sealed record WorkItemCompleted(
     VoteRecord? Vote
 ) : CaseEvent
 {
-    /// <summary>It was written as a row of a shared sheet.</summary>
+    /// <summary>True if the step was entered as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
 
     /// <summary>The sitting at which the vote was taken; null: it was not taken at a sitting.</summary>
@@ -149,7 +149,8 @@ public sealed record WorkItemCompleted(
     public OrganisationId? Handler { get; init; }
 
     /// <summary>
-    /// The organisation on whose behalf the step was done, if the handler issues one of its papers; null: the actor's own.
+    /// The organisation on whose behalf the step was done, if one of the step's papers has the issuer "handler"; null:
+    /// the actor's own.
     /// </summary>
     public OrganisationId? PrintedFor { get; init; }
 
@@ -296,7 +297,10 @@ public sealed record SheetDisputed(
     Returned Returned
 ) : CaseEvent
 {
-    /// <summary>The entered figures, with which the form starts again. An older dispute has none.</summary>
+    /// <summary>
+    /// The entered figures, with which the form starts again. Null if the event did not keep them, as in older
+    /// disputes.
+    /// </summary>
     public JsonElement? Unconfirmed { get; init; }
 
     public override CaseState ApplyTo(CaseState @case)
@@ -370,7 +374,7 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
     /// <summary>A void paper of the case that is entered again. This one takes its line in the book.</summary>
     public IssuedPaper? Replaces { get; init; }
 
-    /// <summary>Whether this is a correcting paper of that one.</summary>
+    /// <summary>Whether this paper corrects the earlier one.</summary>
     public bool Corrects(IssuedPaper earlier) =>
         Amends is { } amends && earlier.Is(Paper.Code, amends.Number, amends.Date);
 
@@ -416,8 +420,9 @@ public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int La
     public override CaseState ApplyTo(CaseState @case) => @case with { Deadlines = @case.Deadlines.Remove(Deadline) };
 }
 
-/// <summary>A reminder about a deadline was emailed. Each row (rung) of the reminder schedule is sent once.</summary>
-/// <param name="Rung">The index of the rung, in the order of sending. Earlier rungs count as sent too.</param>
+/// <summary>A reminder about a deadline was emailed. Each row of the reminder schedule is sent once.</summary>
+/// <param name="Rung">The index of the row in the reminder schedule, in the order of sending. Earlier rows count as
+/// sent too.</param>
 public sealed record Reminded(
     int Deadline,
     string Of,
@@ -494,7 +499,7 @@ public sealed record CaseNamed(string Title) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case with { Title = Title };
 }
 
-/// <summary>Rule values that decided, as "id@version".</summary>
+/// <summary>The rule values that were used for a decision, as "id@version".</summary>
 public sealed record RulesApplied(ImmutableArray<string> Rules) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { RulesUsed = @case.RulesUsed.Union(Rules) };
@@ -644,7 +649,7 @@ public sealed record CaseMigrated(
     /// <summary>The nodes that were removed, and the steps that ask or do something different in the new version. Null: not recorded.</summary>
     public ImmutableArray<string>? Redrawn { get; init; }
 
-    /// <summary>Whether the new version defines a circle for the case.</summary>
+    /// <summary>Whether the new version defines the people with access to the case.</summary>
     public bool HasCircle { get; init; }
 
     public override CaseState ApplyTo(CaseState @case) =>
@@ -709,7 +714,7 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
             Version = @case.Version,
             LastId = @case.LastId,
             RulesUsed = @case.RulesUsed,
-            // the circle is not restored, so it still shows who knew the case in the meantime
+            // the access list is not restored, so it still shows who had access to the case in the meantime
             Circle = @case.Circle ?? before.Circle,
             Parent = @case.Parent is { HasLeft: true } ? @case.Parent : before.Parent,
             AdoptedBy = @case.AdoptedBy,

@@ -85,7 +85,7 @@ public static class CaseJson
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });
 
     /// <summary>
-    /// Whether the event's JSON is cached. Token moves and due dates are most of all events, and are the same in many
+    /// Whether the event's JSON is cached. Most events are token moves and due dates, which are the same in many
     /// cases of a workflow. They name no person.
     /// </summary>
     private static bool IsCommon(CaseEvent @event) =>

@@ -55,7 +55,7 @@ public sealed record CaseState
     public ImmutableSortedDictionary<int, BranchScope> Scopes { get; init; } =
         ImmutableSortedDictionary<int, BranchScope>.Empty;
 
-    /// <summary>Open work items only; what is done lives in the events.</summary>
+    /// <summary>Open work items only; completed ones are only in the events.</summary>
     public ImmutableSortedDictionary<int, WorkItem> WorkItems { get; init; } =
         ImmutableSortedDictionary<int, WorkItem>.Empty;
     public ImmutableSortedDictionary<int, Deadline> Deadlines { get; init; } =
@@ -467,7 +467,10 @@ public sealed record DossierState(
         Expired = "expired",
         LapsedState = "lapsed";
 
-    /// <summary>It is not checked now, but has been. That tells a lost paper from one that was never asked for.</summary>
+    /// <summary>
+    /// True if the paper is not checked now, but was checked before. This distinguishes a lost paper from one that was
+    /// never asked for.
+    /// </summary>
     public bool WasChecked { get; init; }
 
     public static Text NameOf(string state) =>
@@ -492,7 +495,10 @@ public sealed record IssuedPaper(
     bool Lapsed = false
 )
 {
-    /// <summary>Whether this paper is meant. A book starts again each year or term, so a number alone may name two papers.</summary>
+    /// <summary>
+    /// Whether the paper has this code, number and date. A book starts again each year or term, so a number alone may
+    /// name two papers.
+    /// </summary>
     /// <param name="date">null matches any day</param>
     public bool Is(string code, string number, DateOnly? date) =>
         Code == code && Number == number && (date is null || Date == date);
@@ -513,6 +519,7 @@ public sealed record Deadline
     public int? Token { get; init; }
     public bool Statutory { get; init; }
     public string? Rule { get; init; }
+    /// <summary>The rule id of the preset reminder schedule.</summary>
     public string? Ladder { get; init; }
 
     /// <summary>
@@ -543,7 +550,7 @@ public sealed record Deadline
     /// <summary>Whether it is paused only until the token returns from a supplement.</summary>
     public bool AwaitsSupplement { get; init; }
 
-    /// <summary>Whether its present pause stops only the reminders, and gives no more time.</summary>
+    /// <summary>Whether the current pause stops only the reminders, and does not move the due date.</summary>
     public bool KeepsItsDay { get; init; }
 
     /// <summary>The indexes of the reminders that were already sent, so that each is sent once.</summary>
@@ -558,10 +565,10 @@ public sealed record Deadline
     public const string Review = "review",
         ByItself = "by-itself";
 
-    /// <summary>The last day on which a case of a period may be entered.</summary>
+    /// <summary>The timer for the last day on which a case of a period may be entered.</summary>
     public const string Closing = "closing";
 
-    /// <summary>The last day of a sanction of the case's subject.</summary>
+    /// <summary>The timer for the last day of a sanction of the case's subject.</summary>
     public const string Lapse = "lapse";
 
     /// <summary>Whether this timer also fires while the case is suspended.</summary>
@@ -589,7 +596,7 @@ public sealed record Deadline
 
 public sealed record Suspension(Instant At, DateOnly On, string Reason, PersonId By)
 {
-    /// <summary>The day on which the handlers review the suspended case.</summary>
+    /// <summary>The day on which the assignees review the suspended case.</summary>
     public DateOnly? Until { get; init; }
 
     /// <summary>Whether an outcome or event of the workflow suspended the case, rather than a person by hand.</summary>

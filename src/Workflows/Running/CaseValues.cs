@@ -286,7 +286,7 @@ internal sealed class CaseValues(
                 ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
                 : Value.Empty,
             "committees" => person is { } seatHolder ? run.RegisterValues.CommitteesOf(seatHolder, on) : Value.Empty,
-            // the sanctions of other people are known only to a review
+            // only an inspection or disciplinary review may read the sanctions of other people
             "lastUnsanctioned" => person is { } last && run.Access.IsReview
                 ? run.RegisterValues.CommitteesOtherwiseSanctioned(last, on)
                 : Value.Empty,
@@ -362,7 +362,7 @@ internal sealed class CaseValues(
 
     private Value From(string id)
     {
-        // the next committee above the previous handler; the province has none
+        // the next committee above the organisation that handled the previous step; the province has none
         if (id == Places.Above)
             return State.Visits.GetValueOrDefault(step is null ? "" : PreviousStep(step) ?? "") is { } before
                 ? Organisation(run.Routing.AboveOf(before.Handler ?? State.Organisation))

@@ -16,7 +16,10 @@ public sealed record Actor(
     /// <summary>Quartz or the daily job.</summary>
     public static readonly Actor Clock = new(null, "Hệ thống");
 
-    /// <summary>The person's account or session is not proven enough for restricted content, so the host treats them as an outsider.</summary>
+    /// <summary>
+    /// The person's account or session is not verified strongly enough for restricted content, so the host treats them
+    /// as an outsider.
+    /// </summary>
     [JsonIgnore]
     public bool IsUnconfirmed { get; init; }
 }
@@ -36,7 +39,7 @@ public abstract record Command
     public abstract bool FitsIn(CaseState seen);
 }
 
-/// <summary>About the case as a whole.</summary>
+/// <summary>A command about the case as a whole.</summary>
 public abstract record CaseCommand : Command
 {
     private protected CaseCommand() { }
@@ -44,7 +47,7 @@ public abstract record CaseCommand : Command
     public sealed override bool FitsIn(CaseState seen) => true;
 }
 
-/// <summary>About one open work item.</summary>
+/// <summary>A command about one open work item.</summary>
 public abstract record WorkItemCommand(int WorkItem) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.WorkItems.ContainsKey(WorkItem);
@@ -62,7 +65,7 @@ public sealed record OpenCase(CaseId Id, OrganisationId Organisation, Subject Su
     /// <summary>The step of another case that opens it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 
-    /// <summary>Only asks whether it may be opened. No step begins, so the case that comes back must not be stored.</summary>
+    /// <summary>Only asks whether it may be opened. No step begins, so the returned case must not be stored.</summary>
     public bool IsPreview { get; init; }
 }
 
@@ -78,11 +81,12 @@ public sealed record CompleteWorkItem(
     string? ReturnTo
 ) : WorkItemCommand(WorkItem)
 {
-    /// <summary>It comes as a row of a shared sheet.</summary>
+    /// <summary>True if it was entered as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
 
     /// <summary>
-    /// It comes from a page. A page requires two answers that other callers may leave out: the day of a step that is entered late, and
+    /// True if it was submitted from a page. A page requires two answers that other callers may leave out: the day of a
+    /// step that is entered late, and
     /// whether a second person without an account has signed.
     /// </summary>
     public bool IsFromPage { get; init; }
@@ -112,7 +116,7 @@ public sealed record CompleteWorkItem(
 public sealed record DossierTick(string State, DateOnly? PaperDate, DateOnly? ValidUntil, string? KeptAt, string? Scan);
 
 /// <summary>Puts one row of a shared sheet off to another day; the others go on.</summary>
-/// <param name="Version">of the work item as the person saw it; null skips the check</param>
+/// <param name="Version">the work item's version that the person saw; null skips the check</param>
 public sealed record PutOff(int WorkItem, int? Version, string Reason, DateOnly NewDate) : WorkItemCommand(WorkItem);
 
 public sealed record Claim(int WorkItem) : WorkItemCommand(WorkItem);
@@ -230,7 +234,9 @@ public sealed record RecountDeadlines(string Reason) : CaseCommand
     public bool IsCorrection { get; init; }
 }
 
-/// <summary>Brings the store's counts of a step's sub-cases. The step ends if enough are done or its last day has come.</summary>
+/// <summary>
+/// Carries the store's counts of a step's sub-cases. The step ends if enough are done or its last day has come.
+/// </summary>
 public sealed record EndCampaign(string Step, Campaigns.CampaignCounts Counts) : CaseCommand;
 
 /// <summary>A milestone of a running campaign gets another day, in all its cases.</summary>

@@ -17,8 +17,8 @@ public sealed record Accepted(CaseState State, ImmutableArray<CaseEvent> Events,
 public sealed record Refused(Refusal Refusal) : Decision
 {
     /// <summary>
-    /// The person who may not be transferred, appointed or honoured now. It is for those who know the reason, and is
-    /// never shown to the actor.
+    /// The person who may not be transferred, appointed or honoured now. Only people with access to the reason may see
+    /// this. It is never shown to the actor.
     /// </summary>
     public PersonId? Barred { get; init; }
 }

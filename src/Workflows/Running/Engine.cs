@@ -12,7 +12,8 @@ public static class Engine
 {
     /// <summary>
     /// Decides one command. <paramref name="case"/> is null only for <see cref="OpenCase"/>. An expected "no" is a <see cref="Refused"/>.
-    /// If the definition leads nowhere, or a rule on the way has no value, the token is parked and nothing is thrown.
+    /// If the definition has no next step, or a rule that is needed has no value, the token is parked and nothing is
+    /// thrown.
     /// </summary>
     public static Decision Decide(CaseState? @case, Definition definition, Facts facts, Command command, Instant now)
     {
@@ -25,7 +26,7 @@ public static class Engine
             }
             catch (EndlessValueException fault) when (command is TimePassed passed)
             {
-                // Nobody reads a refusal that the clock gets, and the timer would fire again and again.
+                // Nobody would see the refusal of a timer command, and the timer would fire again and again.
                 return NewRun().Timers.GiveUp(passed, fault);
             }
         }

@@ -28,7 +28,10 @@ public sealed record CellFact(OrganisationId Cell, DateOnly On) : FactKey;
 /// <summary>Whether the person has an account to sign in with.</summary>
 public sealed record AccountFact(PersonId Person) : FactKey;
 
-/// <summary>The next free number of the register of case numbers (prefix, year): an integer. Taken for good when the step commits.</summary>
+/// <summary>
+/// The next free number of the register of case numbers (prefix, year): an integer. The number is used up when the step
+/// commits.
+/// </summary>
 public sealed record CaseNumberFact(string Prefix, int Year) : FactKey;
 
 /// <summary>Which book of a body's series is open on a day: its <see cref="PaperBook.Begins"/>, an integer.</summary>
@@ -69,10 +72,10 @@ public sealed record DraftFact(int WorkItem) : FactKey;
 /// </summary>
 public sealed record SharedMeetingFact(OrganisationId Organisation, string Body, DateOnly On) : FactKey
 {
-    /// <summary>If the body did not meet on that day, its last meeting before is meant.</summary>
+    /// <summary>If true and the body did not meet on that day, its last earlier meeting is returned.</summary>
     public bool OrEarlier { get; init; }
 
-    /// <summary>Only a meeting that is not restricted is meant, whoever the actor is.</summary>
+    /// <summary>If true, only a meeting that is not restricted is returned, whoever the actor is.</summary>
     public bool IsUnrestricted { get; init; }
 }
 
@@ -81,7 +84,10 @@ public sealed record SharedMeetingFact(OrganisationId Organisation, string Body,
 /// <param name="Sheet">the values that <see cref="Steps.VoteSheetFields.MeetingOf"/> extracts</param>
 public sealed record SharedMeeting(string CaseNumber, JsonElement Sheet);
 
-/// <summary>The subject's cases of a procedure before one, the latest first: array of <see cref="EarlierCase"/>, two dozen at most.</summary>
+/// <summary>
+/// The subject's cases of a procedure before a given case, the latest first: array of <see cref="EarlierCase"/>, two
+/// dozen at most.
+/// </summary>
 /// <param name="UnitPath">for an organisation: its path from the province</param>
 /// <param name="Period">only those of periods before this one</param>
 public sealed record EarlierCasesFact(
@@ -304,7 +310,10 @@ public sealed class Facts(
 
     internal int NextPaperNumber(PaperBook book) => (int)Get(new NextPaperNumberFact(book))!;
 
-    /// <summary>The latest date among a book's papers with a lower number. That of a restricted step stays secret.</summary>
+    /// <summary>
+    /// The latest date among a book's papers with a lower number. Papers of restricted steps are left out, so that
+    /// their dates stay secret.
+    /// </summary>
     internal DateOnly? LastDayBefore(PaperBook book, int serial)
     {
         var days = (ImmutableArray<LastPaperDay>?)Get(new LastPaperDaysFact(book, serial)) ?? [];

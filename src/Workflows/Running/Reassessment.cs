@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What other rule values would make of something that a case has recorded.</summary>
+/// <summary>How a recorded deadline or vote of a case would differ under other rule values.</summary>
 /// <param name="Of">the id of the step or span</param>
 public abstract record Reassessed(string Rule, string Of);
 
@@ -30,6 +30,7 @@ public sealed record ReassessedVote(
 /// <param name="changed">the ids of the rules to judge by</param>
 public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changed, string? province)
 {
+    /// <summary>The history of one deadline.</summary>
     /// <param name="First">as it was counted when it began</param>
     /// <param name="Last">with its extensions and pauses</param>
     private sealed record Course(Deadline First, Deadline Last, DateOnly? DoneOn = null, int DoneInEntry = 0);

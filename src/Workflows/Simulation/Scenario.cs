@@ -436,6 +436,9 @@ public sealed record ScenarioExpectation
 
 public sealed record ExpectedLateness(string Of, int WorkingDays);
 
+/// <summary>
+/// An email that must have been sent. "rung" is the reminder, given as its distance from the due date.
+/// </summary>
 public sealed record ExpectedMail(
     DateOnly On,
     string? Of = null,

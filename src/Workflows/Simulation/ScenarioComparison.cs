@@ -22,7 +22,7 @@ internal sealed record ExpectationLabel(ImmutableArray<object> Path, string Engl
         };
 }
 
-/// <summary>Compares one expected value with what was found, and words the difference.</summary>
+/// <summary>Compares one expected value with what was found, and describes the difference.</summary>
 /// <param name="fail">takes the English and the Vietnamese sentence of a difference</param>
 internal sealed class ScenarioComparison(SimulatedProvince province, Action<string, string, ExpectationChange?> fail)
 {

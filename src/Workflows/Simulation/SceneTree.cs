@@ -64,7 +64,7 @@ public sealed class SceneTree
         AddCustomPosts();
     }
 
-    /// <summary>Full member number n of the cell, from 1: secretary, deputy, teller, helper, the others.</summary>
+    /// <summary>Full member number n of the cell, from 1: secretary, deputy, teller, mentor, the others.</summary>
     public static PersonId Official(int number) => new(number);
 
     public static PersonId Helper(ScenarioScene scene) => new(Math.Min(4, scene.Officials));

@@ -53,7 +53,7 @@ public sealed partial class SimulatedProvince
         !definition.Start.Openings.IsEmpty
         && (Recurring is not { Procedure: var procedure } || definition.Id == procedure);
 
-    /// <summary>Each record is read in its turn, because a case that opens may change the register.</summary>
+    /// <summary>Reads each record only when it is needed, because a case that opens may change the register.</summary>
     private IEnumerable<MemberRecord> SimulatedMembers()
     {
         var people = Register.Persons.Where(person => scene.Daily?.Contains(person) != false).ToArray();

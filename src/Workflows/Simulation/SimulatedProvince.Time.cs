@@ -94,7 +94,7 @@ public sealed partial class SimulatedProvince
             .Where(deadline => deadline is { Reminder: null, RestingWith: null } && deadline.Due > Today)
             .Min(deadline => (DateOnly?)deadline.Due);
 
-    /// <summary>The deadline that acts first. Among equals, it is that of the oldest case.</summary>
+    /// <summary>The deadline that fires first. In a tie, the oldest case comes first.</summary>
     private (Instant At, SimulatedCase Case, Deadline Deadline)? NextDeadline()
     {
         (Instant At, SimulatedCase Case, Deadline Deadline)? first = null;

@@ -174,7 +174,9 @@ public sealed partial class SimulatedProvince
             : AlreadyOpen(before);
     }
 
-    /// <summary>Gives a command to a case. What is accepted is written at once; what is refused changes nothing.</summary>
+    /// <summary>
+    /// Runs a command on a case. An accepted command is written at once. A refused one changes nothing.
+    /// </summary>
     public Decision Handle(SimulatedCase @case, Command command)
     {
         var decision = WithFacts(@case, facts => Engine.Decide(@case.State, @case.Definition, facts, command, Now));
@@ -276,7 +278,7 @@ public sealed partial class SimulatedProvince
         RerouteOtherCases(@case, accepted.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects));
     }
 
-    /// <summary>Moves other open cases along when their member moves or their cell is dissolved.</summary>
+    /// <summary>Re-routes other open cases when their member moves or their cell is dissolved.</summary>
     private void RerouteOtherCases(SimulatedCase @case, IEnumerable<RegisterEffect> effects)
     {
         var allEffects = effects.ToArray();

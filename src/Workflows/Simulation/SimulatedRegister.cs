@@ -47,7 +47,7 @@ public sealed class SimulatedRegister
         return copy;
     }
 
-    /// <summary>What is true of a person on a day, as far as it is known at a moment; null when nothing is.</summary>
+    /// <summary>Returns a person's record on a day, as it was known at a given moment. Null if there is none.</summary>
     public MemberRecord? Member(PersonId person, DateOnly on, Instant known) =>
         MemberHistory.AsOf(History(person), on, known);
 
@@ -69,7 +69,7 @@ public sealed class SimulatedRegister
         return rolls[(cell, on, known)] = [.. members];
     }
 
-    /// <summary>Far above the numbers of a real register.</summary>
+    /// <summary>Far above the person ids of a real register.</summary>
     private const int FirstNewPersonId = 2_000_000_000;
 
     /// <summary>Returns a person id that is not used yet.</summary>

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>The facts about a procedure that a step needs in order to define a small procedure inside it.</summary>
-/// <param name="Class">as it is configured; null: the usual one</param>
+/// <param name="Class">the confidentiality class, as it is configured; null: the default class</param>
 public sealed record ProcedureHead(string Id, string VersionId, int Version, string Prefix, string? Class)
 {
     /// <summary>Separates the id of a procedure from the id of the step that defines an inner procedure. No procedure id contains it.</summary>
@@ -55,7 +55,9 @@ internal static class AnswerWorkflow
         AnyLeft = "any-left",
         Correct = "correct";
 
-    /// <summary>The condition for members who did not hear the text. It uses the roll states that a meeting writes.</summary>
+    /// <summary>
+    /// The condition for members who were not briefed at the meeting. It uses the roll states that a meeting writes.
+    /// </summary>
     private const string IsAbsent =
         """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
 

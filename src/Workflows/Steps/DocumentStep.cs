@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>A paper is issued with a number of its register.</summary>
+/// <summary>Issues a paper with a number from the paper register.</summary>
 public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
 {
     public const string Issued = "issued";
@@ -25,7 +25,10 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     public override Text? Act => new("Ban hành văn bản", "Issue the paper");
     public override string? CompetentAs => Competent && Reroute is not null ? Places.Decider : null;
 
-    /// <summary>The book holds the paper's number and day. Each row of a step with many papers has its own.</summary>
+    /// <summary>
+    /// The paper's number and date are recorded in the book, so they cannot be corrected. In a step with many papers,
+    /// each row has its own number and date.
+    /// </summary>
     internal override ImmutableArray<string> Uncorrectable =>
         [.. new[] { Document.NumberField, Document.DateField, Document.Rows, EventDate }.OfType<string>()];
 

@@ -17,7 +17,7 @@ public static class FirstForms
 
     /// <summary>
     /// Checks whether a task, such as an opinion, is about somebody else's open request and its own form shows nothing of the case.
-    /// A restricted request is never shown unasked.
+    /// A restricted request is never shown automatically.
     /// </summary>
     public static bool IsNeededAt(Definition definition, HumanStep step) =>
         step is TaskStep { Together: null, Dossier.IsEmpty: true }
@@ -36,7 +36,7 @@ public static class FirstForms
 
     private static bool AreSame(Who first, Who second)
     {
-        // these places are counted from the step before, so they differ from step to step
+        // these places are relative to the previous step, so they differ from step to step
         var isRelative = first.Of is Places.Above or Places.Handler;
         return !isRelative && Identity(first) == Identity(second);
 

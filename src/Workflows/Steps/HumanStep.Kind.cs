@@ -96,7 +96,7 @@ public abstract partial record HumanStep
     /// <summary>
     /// Reports what the form lacks as a whole while single fields are still wrong, so that the user corrects the form only once.
     /// </summary>
-    /// <param name="data">as far as it could be read</param>
+    /// <param name="data">the values of the form that could be read</param>
     internal virtual void ReportMissing(StepContext context, JsonElement data, Errors errors) { }
 
     /// <summary>
@@ -140,7 +140,7 @@ public abstract partial record HumanStep
     /// <summary>The body that acts here on <see cref="StepContext.On"/>; null: persons act by their posts.</summary>
     internal virtual Seat? Seat(StepContext context) => null;
 
-    /// <summary>The body that votes here on this case alone; null: the step is no such vote.</summary>
+    /// <summary>The body that votes here on this case alone; null: the step is not such a vote.</summary>
     internal virtual VotingBody? Voters => null;
 
     /// <summary>Returns the base of <see cref="Voters"/> when the case has a ballot of its own.</summary>
@@ -233,7 +233,10 @@ public abstract partial record HumanStep
     /// <summary>The case begins with this form: it says whom the case is about.</summary>
     public virtual bool Opens => false;
 
-    /// <summary>What its record holds beside the fields: read as "step.path", offered by the designer, shown on the case page.</summary>
+    /// <summary>
+    /// The values that the step's record holds besides the fields. A workflow reads them as "step.path", the designer
+    /// offers them, and the case page shows them.
+    /// </summary>
     public virtual ImmutableArray<RecordPath> Paths => [];
 
     /// <summary>Its record repeats values that may be private, so it is shown like a private field.</summary>
@@ -302,7 +305,7 @@ public abstract partial record HumanStep
 
     /// <summary>
     /// Returns the last human step on each path to this step. Several steps had the case at once before a join, so the search ends there.
-    /// Only if it finds nothing else, it goes on before the join's fork.
+    /// If it finds no step at all, it searches again and continues before the join's fork.
     /// </summary>
     private ImmutableArray<string> StepsBefore(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node> nodes)
     {

@@ -40,7 +40,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// </summary>
     public bool IsForConcerned => Who.Any(who => who.Own);
 
-    /// <summary>Every field of the form; of a step done in parts, those of all its parts.</summary>
+    /// <summary>Every field of the form. For a step with parts, these are the fields of all its parts.</summary>
     public ImmutableArray<Field> Fields { get; init; } = [];
 
     /// <summary>The step's parts, each with the configured fields that belong to it. Empty: the step has no parts.</summary>
@@ -133,7 +133,10 @@ public sealed record OutcomeCheck(
     /// <summary>The sentence is only a warning. It is shown as soon as the field is filled in, and nothing is refused.</summary>
     public bool Warns { get; init; }
 
-    /// <summary>The condition as the engine applies it. An empty limit for the field limits nothing, because no entry could meet it.</summary>
+    /// <summary>
+    /// The condition as the engine applies it. If the limit for the field is empty, the check passes. Otherwise no
+    /// entry could pass it.
+    /// </summary>
     internal Condition Applied => Limit is null ? That : new Any([That, new Compare(Limit, Operator.IsEmpty, null)]);
 
     private Term? Limit =>

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>The paper that a step issues, with a number of its register.</summary>
+/// <summary>The paper that a step issues, with a number from the paper register.</summary>
 /// <param name="Issuer">A place word, or "handler": the organisation for which the step is done.</param>
 /// <param name="NumberField">Null: the next number of the register is taken.</param>
 /// <param name="DateField">Null: the day it was entered.</param>
@@ -259,7 +259,7 @@ public sealed record IssuedDocument(
     /// <summary>Warns of a paper that is dated before one with a lower number. An office may have a reason, so it is not refused.</summary>
     internal IEnumerable<Text> OutOfOrder(StepContext context)
     {
-        // no book has a paper of a later day than today
+        // no book has a paper that is dated after today
         var hasPastDay = Rows is not null || context.On < context.Today;
         if (!hasPastDay)
             yield break;
@@ -342,7 +342,8 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>
-    /// Checks whether the number has this standing in the register. A number that was issued after this step read the next number is
+    /// Checks whether the number has this status in the register. A number that was issued after this step read the
+    /// next number is
     /// ignored here. The store then finds two papers with one number, and the step is decided again.
     /// </summary>
     private static bool HasStatus(StepContext context, PaperBook book, string number, NumberStanding status) =>

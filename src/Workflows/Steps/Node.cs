@@ -44,7 +44,7 @@ public abstract record Node(string Id, Text Label)
     /// <summary>Who gets its email; empty: it sends none.</summary>
     public virtual ImmutableArray<Who> MailsTo => [];
 
-    /// <summary>It changes the register without anybody's act.</summary>
+    /// <summary>It changes the register automatically.</summary>
     public virtual bool ChangesRegister => false;
 
     /// <summary>The day until which it holds its token; null: it waits for no day.</summary>

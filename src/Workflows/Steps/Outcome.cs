@@ -28,7 +28,9 @@ public sealed record Outcome(string Id, Text Label)
     /// <summary>Gives the case back to whoever had it before, if the outcome has neither a connection nor a step to return to.</summary>
     public bool GoesBack { get; init; }
 
-    /// <summary>Need not be connected as long as another such outcome is: the step then ends with that one.</summary>
+    /// <summary>
+    /// The outcome needs no connection if another optional outcome has one. The step then ends with that other outcome.
+    /// </summary>
     public bool Optional { get; init; }
     public Text? Consequence { get; init; }
     public ImmutableArray<string> ReturnsTo { get; init; } = [];
@@ -37,12 +39,14 @@ public sealed record Outcome(string Id, Text Label)
 
     /// <summary>The message for somebody who chooses the outcome while it is not offered.</summary>
     public Text? Otherwise { get; init; }
+    /// <summary>Codes of the papers and dossier lines that are no longer valid after this outcome.</summary>
     public ImmutableArray<string> Lapse { get; init; } = [];
 
     /// <summary>
     /// The outcome asks for a supplement, and the case then comes straight back. The asker's internal deadline is paused meanwhile.
     /// </summary>
     public bool Supplement { get; init; }
+    /// <summary>The page asks for confirmation before it submits this outcome.</summary>
     public bool Final { get; init; }
 
     /// <summary>Required fields may stay empty; what is given is still checked.</summary>
@@ -61,7 +65,9 @@ public sealed record Outcome(string Id, Text Label)
     public Term? SuspendsUntil { get; init; }
     public Confidentiality? Class { get; init; }
     public Text? Neutral { get; init; }
+    /// <summary>On a side path: closes the host step, whose deadline opened the path.</summary>
     public bool ClosesHost { get; init; }
+    /// <summary>On a side path: the new due date of the host step.</summary>
     public Term? ExtendsHost { get; init; }
 
     /// <summary>Field with the number of another open case, to which the papers of this one go. Null: they stay.</summary>

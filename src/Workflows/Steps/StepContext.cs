@@ -112,7 +112,9 @@ internal sealed record StepContext
         }
     }
 
-    /// <summary>Whom the step's printed papers name as their handler; null if that is the actor's organisation.</summary>
+    /// <summary>
+    /// The organisation that the step's printed papers name as their handler; null if that is the actor's organisation.
+    /// </summary>
     public OrganisationId? PrintsFor =>
         Definition.Papers.Any(paper => paper.Issuer == IssuedDocument.Handler && paper.Of.Contains(Step.Id))
             ? StandsInAt
@@ -174,10 +176,13 @@ internal sealed record StepContext
                 ?? Item?.Assignees.Select(assignee => (OrganisationId?)assignee.Organisation).FirstOrDefault()
                 ?? Case.Organisation;
 
-    /// <summary>Whether the competence table knows the matter, on whatever day.</summary>
+    /// <summary>Whether the competence table has the matter on any date.</summary>
     private bool IsInTable => run.Facts.Competence.Knows(run.Definition.Matter);
 
-    /// <summary>The share that a vote of the body must reach: of the rule, or of the competence table where the rule is called <see cref="VotingBody.OfCompetence"/>.</summary>
+    /// <summary>
+    /// Returns the threshold that a vote of the body must reach. It comes from the rule, or from the competence table
+    /// if the rule id is <see cref="VotingBody.OfCompetence"/>.
+    /// </summary>
     public RuleValue Threshold(string rule, VotingBody body) => run.Bodies.ThresholdOf(rule, body, On);
 
     /// <summary>What the competence table says on <see cref="On"/>.</summary>

@@ -36,7 +36,7 @@ public sealed record StepKind
     public bool IsTerminal { get; init; }
     public bool IsStart { get; init; }
 
-    /// <summary>Ports that every step of the kind has; those of configured outcomes and branches come beside them.</summary>
+    /// <summary>Ports that every step of the kind has; configured outcomes and branches add their own ports.</summary>
     public ImmutableArray<Port> Ports { get; init; } = [];
 
     /// <summary>Outcomes that a step has when none are configured.</summary>
@@ -73,7 +73,9 @@ public sealed record StepKind
     /// <summary>The type's name without its namespace: "Vote".</summary>
     public string ShortName => TypeName[(TypeName.LastIndexOf('.') + 1)..];
 
-    /// <summary>Control nodes only direct the case, and an intake says whom it is about.</summary>
+    /// <summary>
+    /// Control nodes cannot be skipped, because they direct the case. An intake cannot, because it names the subject.
+    /// </summary>
     internal bool CanBeSkipped => Category != FlowCategory && TypeName != "Procedures.Intake";
 
     internal static readonly StepInput OnlyWhenInput = StepInput.Json(
@@ -353,7 +355,7 @@ public sealed record StepInput(
     /// <summary>Each item has an id and words of its own: <c>id</c>, <c>vi</c>, <c>en</c>.</summary>
     public bool IsNamed { get; init; }
 
-    /// <summary>The property of the activity: the name with its first letter small.</summary>
+    /// <summary>The property of the activity: the name with a lower-case first letter.</summary>
     public string Property => Name.LowerFirst();
 
     internal static StepInput Json(string name, InputEditor editor, string vi, string en, string help, string helpEn) =>

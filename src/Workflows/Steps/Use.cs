@@ -15,7 +15,7 @@ public abstract record Use(string Path)
     public static ImmutableArray<Use> Rule<TContent>(string path, string? id)
         where TContent : RuleContent => string.IsNullOrEmpty(id) ? [] : [new RuleUse(path, id, typeof(TContent))];
 
-    /// <summary>A rule value, or a path of the case where the text begins with one of its steps.</summary>
+    /// <summary>A path of the case if the text begins with a step id, or else a rule value.</summary>
     public static ImmutableArray<Use> RuleOrValue<TContent>(string path, string? named)
         where TContent : RuleContent =>
         string.IsNullOrEmpty(named) ? [] : [new EitherUse(path, named, typeof(TContent))];

@@ -25,7 +25,7 @@ internal static class Causes
         [HoldsPost] = new("đã trúng cử chức danh khác tại đại hội này", "elected to another post at this congress"),
     }.ToFrozenDictionary();
 
-    /// <summary>The one sentence for every bar.</summary>
+    /// <summary>Every bar gets this same message, so that its reason stays confidential.</summary>
     public static Text Barred(string name) =>
         new(
             $"{name}: cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.",

@@ -37,7 +37,8 @@ public sealed record BarFacts(
 );
 
 /// <summary>
-/// Says who may vote, stand, be appointed, sponsor or be rated. A <em>cause</em> may be told to anybody. A <em>bar</em>
+/// Says who may vote, stand, be appointed, sponsor or be rated. A <em>cause</em> may be shown to anybody. A
+/// <em>bar</em>
 /// is confidential, so all bars get one answer. See docs/reference/procedures/members-and-cells.md#who-is-eligible.
 /// </summary>
 public static class Eligibility
@@ -98,7 +99,7 @@ public static class Eligibility
     public static string? WhyNotRated(MemberRecord member, DateOnly on, int months) =>
         WhyNotRated(member) ?? (member.JoinDate?.AddMonths(months) > on ? NotRatedGrounds.New : null);
 
-    /// <summary>The same, without the ground that only time changes.</summary>
+    /// <summary>Returns why a member is not rated, but ignores how recently they joined.</summary>
     public static string? WhyNotRated(MemberRecord member) =>
         member switch
         {

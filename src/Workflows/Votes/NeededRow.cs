@@ -4,7 +4,7 @@ namespace Procedures.Votes;
 /// <param name="Counted">"14–15"</param>
 public sealed record NeededRow(string Counted, int Needed)
 {
-    /// <summary>One row for all bases that need the same: more than half of 14 and of 15 is 8.</summary>
+    /// <summary>Bases that need the same number of votes share one row: more than half of 14 and of 15 is 8.</summary>
     public static ImmutableArray<NeededRow> List(Threshold threshold, int least, int most) =>
         [
             .. Enumerable

@@ -3,7 +3,7 @@ namespace Procedures.Votes;
 /// <summary>Writes a number of votes with its base, for a Vietnamese sentence.</summary>
 public static class OutOf
 {
-    /// <summary>The rules ask for shares such as 2/3 and 4/5.</summary>
+    /// <summary>The largest base that could be misread as a share. The rules use shares such as 2/3 and 4/5.</summary>
     private const int LargestShareBase = 5;
 
     /// <summary>Returns "14/20". A small base is written "2 trong 3", because "2/3" reads as two thirds.</summary>

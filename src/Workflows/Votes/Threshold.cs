@@ -29,7 +29,10 @@ public sealed record Threshold
 
     public static Threshold MoreThan(int part, int whole) => new(part, whole, strict: true);
 
-    /// <summary>The fewest that reach the share of the base. Whole numbers only: at least 2/3 of 20 is 14, more than 1/2 of 20 is 11.</summary>
+    /// <summary>
+    /// The fewest votes that reach the share of the base. Whole numbers only: at least 2/3 of 20 is 14, more than 1/2
+    /// of 20 is 11.
+    /// </summary>
     /// <exception cref="EmptyVoteBase">The base is zero or less.</exception>
     public int VotesNeeded(int @base)
     {

@@ -7,7 +7,8 @@ namespace Procedures.Votes;
 /// <summary>A member of a cell or body as recorded in the register on the day of the meeting.</summary>
 /// <param name="State">"official" or "probationary"; any other state does not vote</param>
 /// <param name="VotingFrom">
-/// first day of the right to vote (the signing of the recognition), apart from the date of official membership
+/// first day of the right to vote (the signing of the recognition), which is separate from the date of official
+/// membership
 /// </param>
 /// <param name="TemporaryElsewhere">in temporary Party activity at another place</param>
 /// <param name="Exempt">exempted from work and activity</param>
@@ -47,8 +48,8 @@ public sealed record RollMember(
     public bool HasMail { get; init; }
 
     /// <summary>
-    /// The member is under criminal investigation. The register knows this as a suspension from the committee alone, which has no other
-    /// ground.
+    /// The member is under criminal investigation. The register records this as a suspension from the committee only.
+    /// Such a suspension has no other ground.
     /// </summary>
     internal bool Prosecuted { get; init; }
 
@@ -292,7 +293,7 @@ public static class ExclusionReasons
     /// <summary>Every id, for a choice on a form.</summary>
     public static IReadOnlyCollection<string> All => Words.Keys;
 
-    /// <summary>The words of an id; a reason typed by hand comes back as it is.</summary>
+    /// <summary>Returns the text for a reason id. A reason that was typed by hand is returned unchanged.</summary>
     public static string Vi(string reason) => Words.TryGetValue(reason, out var words) ? words.Vi : reason;
 
     public static string En(string reason) => Words.TryGetValue(reason, out var words) ? words.En : reason;

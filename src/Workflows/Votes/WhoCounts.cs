@@ -46,8 +46,8 @@ public sealed record WhoCounts
     ];
 
     /// <summary>
-    /// The rule without any word, and a rule for each word. Each word leaves members out on its own. So a member who counts alike under
-    /// all of these counts alike under any rule that an office can write.
+    /// The rule without any keyword, and one rule for each keyword. Each keyword acts independently of the others. So
+    /// if all these rules treat a member in the same way, any rule that an office can write does too.
     /// </summary>
     internal static readonly ImmutableArray<WhoCounts> Elementary = [Everybody, .. Words.Select(word => By([word]))];
 
@@ -78,7 +78,8 @@ public sealed record WhoCounts
     /// <summary>Whether the subject of the case counts.</summary>
     public bool WithPersonConcerned { get; private init; }
 
-    /// <exception cref="UnfitRule">The rule is not a list, or has an unknown word. Ignoring that word could give a wrong result.</exception>
+    /// <exception cref="UnfitRule">The rule is not a list, or has an unknown keyword. Ignoring it could give a wrong
+    /// result.</exception>
     public static WhoCounts By(RuleValue rule) =>
         rule.Items.FirstOrDefault(word => !Words.Contains(word)) is { } unknown
             ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "voter eligibility list")

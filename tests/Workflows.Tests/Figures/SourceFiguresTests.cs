@@ -75,7 +75,7 @@ public sealed class SourceFiguresTests
         new FigureNumber(0, 0).Percent.ShouldBeNull();
         new FigureNumber(0).Words.Vi.ShouldBe("0");
         FigureNumber.Unknown.ChangeSince(new(64)).ShouldBeNull();
-        new FigureNumber(3).GrowthSince(new(0)).ShouldBeNull();
+        new FigureNumber(3).GrowthSince(new(0), Language.Vietnamese).ShouldBeNull();
     }
 
     [Fact]

@@ -124,7 +124,9 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
 {
     public override string Name => Sub is null ? UserAudit.SubjectUnlinked.Code : UserAudit.SubjectLinked.Code;
 
-    /// <summary>The password alone makes the link, and the provider's sign-in may then count as a second factor.</summary>
+    /// <summary>
+    /// True if only the password authorises the link. Signing in at the provider may then count as a second factor.
+    /// </summary>
     public bool IsFirstFactor { get; init; }
 
     internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)

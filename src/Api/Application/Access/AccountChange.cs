@@ -2,7 +2,7 @@ using Procedures.Api.Application.Shared.Auditing;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>A change of the ways into an account, of which the owner is told by email.</summary>
+/// <summary>A change to how the owner can sign in to an account. The owner is notified by email.</summary>
 internal sealed record AccountChange(AuditAct Act, Text News)
 {
     public static readonly AccountChange AppSet = new(

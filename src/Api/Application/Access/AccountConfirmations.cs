@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <param name="Code">null: the owner must choose a new password, or show their new factor, first</param>
+/// <param name="Code">null: the owner must first choose a new password, or sign in with their new second factor</param>
 /// <param name="Confirmers">the people whom the owner should ask, with their posts</param>
 /// <param name="Nearer">people in a nearer organisation, who can confirm once their own accounts are confirmed</param>
 public sealed record ConfirmationView(string? Code, IReadOnlyList<string> Confirmers, IReadOnlyList<string> Nearer);
@@ -40,7 +40,7 @@ public sealed class AccountConfirmations(
     ViewContexts views
 )
 {
-    /// <summary>The session that follows a recovery begins just after the password was chosen.</summary>
+    /// <summary>A tolerance: after a recovery, the session begins just after the password was chosen.</summary>
     private static readonly TimeSpan SameVisit = TimeSpan.FromSeconds(10);
 
     /// <summary>Null if the viewer's account is confirmed.</summary>
@@ -56,7 +56,7 @@ public sealed class AccountConfirmations(
         var wasChosenInSession =
             unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SameVisit;
         var hasPassword = account.PasswordHash is not null && viewer.Session?.Kind != SessionKind.Provider;
-        // a new factor is confirmed for whoever holds it, so only they see the code
+        // The code also confirms a new second factor, so only a session that has passed the second factor sees it.
         var showsCode = unconfirmed.FactorAddedAt is null
             ? wasChosenInSession || !hasPassword
             : viewer.Session?.HasSecondFactor == true;

@@ -43,7 +43,8 @@ public sealed class AccountHandOuts(
             ),
         ];
 
-    /// <param name="keepsAnApprover">refuses a request that concerns all its approvers, instead of leaving it to the operator</param>
+    /// <param name="keepsAnApprover">true: if the request concerns everybody who could approve it, refuse it instead of
+    /// leaving it to the server's operator</param>
     public async Task<HandingOutResult> HandOutAsync(
         ActingUser by,
         string method,

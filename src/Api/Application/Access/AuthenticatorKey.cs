@@ -31,7 +31,7 @@ public sealed class AuthenticatorKey(string base32)
     public byte[] QrCodeFor(string userName, string host) =>
         PngByteQRCodeHelper.GetQRCode(LinkFor(userName, host), QRCodeGenerator.ECCLevel.M, DotsPerSquare);
 
-    /// <summary>The half minute to which a code belongs. Null for a wrong code.</summary>
+    /// <summary>The 30-second time step to which a code belongs. Null for a wrong code.</summary>
     public long? TimeStepOf(string code, Instant now)
     {
         var digits = string.Concat(code.Where(letter => !char.IsWhiteSpace(letter)));

@@ -14,7 +14,8 @@ public sealed record CodeMessage(string To, string Name, string Code, bool IsFor
 }
 
 /// <summary>
-/// Sends codes after the request has been answered, so that the time of an answer reveals no account. A code is never stored. If a restart
+/// Sends codes after the request has been answered, so that the response time does not reveal whether an account
+/// exists. A code is never stored. If a restart
 /// loses one, its owner asks again.
 /// </summary>
 [Singleton]
@@ -67,7 +68,7 @@ public sealed class CodeSender(
             catch (Exception fault) when (fault is not OperationCanceledException)
 #pragma warning restore CA1031
             {
-                // its message may name the address
+                // The exception's message may contain the address, so only its type is logged.
                 log.LogError("Could not create the message for a code: {Fault}", fault.GetType().Name);
             }
         }

@@ -56,7 +56,7 @@ public sealed record ContactChange(PersonId Person, string? Email = null, string
         {
             var phone = Phone.Length == 0 ? null : Phone;
             changes.SetPhone(Person, phone);
-            // a test copy keeps the log, and must hold no phone number
+            // Log only the last digits: a test copy keeps the audit log, and must not contain phone numbers.
             changes.Log(UserAudit.PhoneSet, new(Person, name, Detail: phone?[^3..]));
         }
     }

@@ -9,8 +9,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Changes where emails and text messages go. No code for signing in goes there. But a one-time password may, and so does
-/// the warning that somebody has asked for one. So another person's address needs a second person.
+/// Changes a person's email address and phone number. Sign-in codes are never sent to them. But a one-time password may
+/// be, and so is the warning that somebody has asked for one. So a change to another person's address needs a second
+/// person's approval.
 /// </summary>
 [Singleton]
 public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
@@ -69,7 +70,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
             .. requested.Select(change => change.DifferenceFrom(stored[change.Person])).OfType<ContactChange>(),
         ];
 
-        // whoever has seen the password must not redirect the owner's emails
+        // Somebody else may have seen the password of an unconfirmed account, and must not redirect the owner's emails.
         var setsOwnEmail = changed.Any(change => change.Person == viewer.Person && change.Email is not null);
         if (viewer.IsUnconfirmed && setsOwnEmail && stored[viewer.Person].Email is not null)
         {
@@ -87,7 +88,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
                 ContactWords.PhoneNeedsConfirmation
             );
 
-        // whoever's details have changed since the request is left out, because the approver has read other values
+        // Skip people whose details have changed since the request, because the approver saw different values.
         if (viewer.Approval is { Change.Lines: var approved })
             changed = Array.FindAll(changed, change =>
                 ContactWords.Lines(change, stored[change.Person]).All(approved.Contains)

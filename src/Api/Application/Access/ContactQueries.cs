@@ -58,7 +58,7 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
             .ToHashSet();
         var users = await store.UsersWithoutEmailAsync();
         var following = new List<Contact>();
-        // an official with an account and no address is among those users
+        // Officials who have an account but no address are already among the users without an email address.
         var candidates = onlyMissing ? officials.Where(directory.WithoutAccount.Contains) : officials;
         var people = candidates.Union(users).Where(person => person.Value > (after ?? 0)).Order();
         foreach (var block in people.Chunk(BlockSize).TakeWhile(_ => following.Count <= PageSize))

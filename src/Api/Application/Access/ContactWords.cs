@@ -28,7 +28,7 @@ internal static class ContactWords
     public static Text NewAddress(string name, string? before, string? after) =>
         RequestLines.Changed(new($"{name}, thư điện tử", $"{name}, email address"), TextOf(before), TextOf(after));
 
-    /// <summary>What the second person reads.</summary>
+    /// <summary>The lines that describe the change to the approver.</summary>
     public static IEnumerable<Text> Lines(ContactChange change, Contact stored)
     {
         if (change.Email is { } email)

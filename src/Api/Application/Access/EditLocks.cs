@@ -14,10 +14,10 @@ namespace Procedures.Api.Application.Access;
 [Singleton]
 public sealed class EditLocks(IDatabase database, ReferenceDataCache referenceData)
 {
-    // an instance of its own, because a form's command may take one of the shared locks
+    // A separate instance, because a form's command may take one of the shared locks
     private readonly NamedLocks locks = new(database, atOnce: 4);
 
-    /// <param name="records">the same for all forms that can edit the same record</param>
+    /// <param name="records">a key that is the same for all forms that can edit the same record</param>
     public Task RunAsync(string records, Func<Task> edit) => locks.WithLockAsync($"edit {records}", async () =>
         {
             await referenceData.RefreshAsync();

@@ -39,7 +39,7 @@ internal sealed class HandingOutPlan(
     /// <summary>The accounts whose passwords go by email.</summary>
     public List<Account> ToMail { get; } = [];
 
-    /// <summary>Whether the rows of one person would still do nothing but what the second person has read.</summary>
+    /// <summary>Whether one person's rows would still make only the changes that the approver has read.</summary>
     public bool IsStillAsApproved(IGrouping<PersonId, PostHolder> rows, HashSet<Text> approved)
     {
         if (!users.People.TryGetValue(rows.Key, out var person))

@@ -22,14 +22,20 @@ internal sealed record HeldFactors(Account Account, IReadOnlyList<Passkey> Passk
         "The two-step verification that was added is waiting for another person to confirm it. You can change it after that."
     );
 
-    /// <summary>The password alone adds only the first factor. Otherwise whoever has stolen it could replace the owner's.</summary>
+    /// <summary>
+    /// A session that has passed only the password check may add a second factor only if the account has none.
+    /// Otherwise a thief with the password could replace the owner's second factor.
+    /// </summary>
     public bool MayBeChangedIn(Session? session, AccessOptions options)
     {
         var hasFactor = Account.SecondFactor is not null || (options.Passkeys && Passkeys.Count > 0);
         return session is not null && (session.HasSecondFactor || !hasFactor);
     }
 
-    /// <summary>A factor stays until it is confirmed. Otherwise a thief could remove it and keep the session that has shown it.</summary>
+    /// <summary>
+    /// A new factor cannot be changed until another person has confirmed it. Otherwise a thief could add a factor,
+    /// verify a session with it, remove it, and keep the verified session.
+    /// </summary>
     public Refusal? RefusalToChangeIn(Session? session, AccessOptions options)
     {
         if (!MayBeChangedIn(session, options))

@@ -29,7 +29,9 @@ public sealed class Logins(
 
     public Task<Account?> FindAsync(string userName, CancellationToken cancel) => accounts.FindAsync(userName, cancel);
 
-    /// <summary>A linked account has no way round the identity provider, so that the provider can shut its owner out.</summary>
+    /// <summary>
+    /// A linked account can sign in only through the identity provider, so that the provider can lock its owner out.
+    /// </summary>
     public bool MustUseProvider(Account account) => account.Sub is not null && configuration.NamesIdentityProvider();
 
     public Task RenewHashAsync(Account account, string password) =>

@@ -3,8 +3,8 @@ using Procedures.Api.Storage.Access;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// The sessions and passkeys that may be on one device. A browser does not identify its device, so in doubt, everything with the same
-/// browser and system counts.
+/// The sessions and passkeys that may be on one device. A browser does not identify its device, so when in doubt,
+/// everything with the same browser and operating system is included.
 /// </summary>
 /// <param name="Name">browser and system, such as "Chrome, Android"</param>
 internal sealed record LostDevice(string Name, Session[] Sessions, Passkey[] Passkeys)

@@ -58,7 +58,8 @@ public sealed class LostDevices(
             if (LostDevice.Find(id, open, [.. held.WorkingPasskeys], viewer.Session) is not { } device)
                 return Refusals.NotFound;
 
-            // reporting a loss must not let a stolen password remove the last second factor, and then add its own
+            // A thief with the password must not be able to remove the last second factor by reporting a loss, and then
+            // add a new one.
             var hasOtherFactor =
                 held.Account.SecondFactor is not null || held.WorkingPasskeys.Except(device.Passkeys).Any();
             var isProvenOwner =

@@ -52,7 +52,10 @@ public sealed class Passkeys(
 
     public bool AreOn => options.Value.Passkeys;
 
-    /// <summary>Whether the account has a passkey, even a lost one, and no authenticator app. Its password then vouches for too little.</summary>
+    /// <summary>
+    /// Whether the account has a passkey, even a lost one, and no authenticator app. Its password alone is then not
+    /// enough proof of identity.
+    /// </summary>
     public async Task<bool> AreOnlySecondFactorAsync(Account account) =>
         AreOn && account.SecondFactor is null && (await store.ListForAccountAsync(account.UserName)).Count > 0;
 
@@ -92,7 +95,9 @@ public sealed class Passkeys(
         return new(LibraryFor(site).RequestNewCredential(request).ToJson(), clock.Real);
     }
 
-    /// <summary>The caller has checked the password. The session then counts as having shown a second factor.</summary>
+    /// <summary>
+    /// The caller has checked the password. The session then counts as having passed the second factor.
+    /// </summary>
     /// <param name="answer">what the browser's call has returned, as JSON</param>
     public async Task<Refusal?> AddAsync(
         Uri site,

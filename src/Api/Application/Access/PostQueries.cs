@@ -112,7 +112,7 @@ public sealed class PostQueries(
         static int PeopleIn(IEnumerable<PostRow> posts) => posts.DistinctBy(row => row.Person).Count();
     }
 
-    /// <summary>All that <see cref="ListAsync"/> has on its pages.</summary>
+    /// <summary>The same rows as <see cref="ListAsync"/>, without paging.</summary>
     internal async IAsyncEnumerable<PostRowView> AllAsync(Viewer viewer, PostQuery query, Language language)
     {
         var context = views.Context(viewer, language);
@@ -194,7 +194,8 @@ public sealed class PostQueries(
         // A sectional committee only appraises. The grassroots committee above it does its organisation work.
         bool IsNeeded(string role, OrganisationId place)
         {
-            // the posts of a province that is outside are listed only to somebody who asks for them
+            // Vacant posts of a province that does not use the system are listed only when the list is filtered by
+            // organisation.
             if (within is null && directory.IsOutside(place, today))
                 return false;
             if (role != Roles.OrganisationOfficer)

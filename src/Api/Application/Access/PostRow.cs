@@ -2,7 +2,10 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>A post and who holds it, without words. A province has tens of thousands, and a page shows a hundred.</summary>
+/// <summary>
+/// A post and who holds it, without display texts, because a province has tens of thousands of posts and a page shows
+/// only a hundred.
+/// </summary>
 /// <param name="Committee">the organisation directly below the province to which it belongs</param>
 /// <param name="Person">null: nobody yet</param>
 internal sealed record PostRow(

@@ -11,7 +11,8 @@ namespace Procedures.Api.Application.Access;
 public sealed record PasskeyView(string Id, string Device, DateTimeOffset AddedAt);
 
 /// <param name="HasPassword">false for an account that signs in at the identity provider</param>
-/// <param name="MayChange">false until the session has shown one of the factors that the account has</param>
+/// <param name="MayChange">false until the user has verified this session with one of the account's second
+/// factors</param>
 public sealed record SecondFactorView(
     bool HasApp,
     int RecoveryCodesLeft,

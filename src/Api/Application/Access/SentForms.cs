@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Access;
 [Singleton]
 public sealed class SentForms(SentFormStore store, TextDigests digests)
 {
-    /// <summary>With <see cref="Pause"/>, a repeat waits for half a minute.</summary>
+    /// <summary>A repeated submission waits at most this many times <see cref="Pause"/>: 30 seconds.</summary>
     private const int MaxPauses = 150;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 

@@ -66,7 +66,10 @@ public sealed class Sessions(
         return session;
     }
 
-    /// <summary>Whether the sign-in itself still vouches for the user. A session that is stolen later must not entrench itself.</summary>
+    /// <summary>
+    /// Whether the sign-in is recent enough to prove who the user is. Somebody who steals the session later must not be
+    /// able to make their access permanent.
+    /// </summary>
     public bool HasJustBegun(Session session) => Since(session.BeganAt) < JustAfterSignIn;
 
     /// <summary>A provider may shut somebody out without telling us, so its sessions are never prolonged.</summary>
@@ -116,13 +119,16 @@ public sealed class Sessions(
     {
         if (clock.Real >= session.EndsAt || (session.Kind == SessionKind.Passkey && !options.Value.Passkeys))
             return false;
-        // the operator may have shortened the time since the sign-in, or switched it off
+        // Since the sign-in, the operator may have reduced OwnDeviceDays or set it to 0.
         if (session.IsOwnDevice)
             return Since(session.SeenAt) < OwnDeviceTime;
         return session.Kind == SessionKind.Token || Since(session.SeenAt) < IdleTime;
     }
 
-    /// <summary>On one's own device, a sign-in is proof enough for restricted work and administration only as long as the idle time.</summary>
+    /// <summary>
+    /// On the user's own device, restricted work and administration need a new sign-in once the last one is older than
+    /// the idle timeout.
+    /// </summary>
     internal bool MustSignInAgain(Session session) => session.IsOwnDevice && Since(session.BeganAt) >= IdleTime;
 
     /// <summary>Resets the idle timeout, and the days of an own device, at most once a minute.</summary>

@@ -39,11 +39,13 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
             alone: true
         );
 
-    /// <summary>The entry about something that the owner of an account did.</summary>
+    /// <summary>Returns the call that logs something that the owner of an account did.</summary>
     internal Task<Call> AddingAsync(ITransaction transaction, AuditAct act, Account owner, SignInOrigin origin) =>
         AuditLog.AddingAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
 
-    /// <summary>The entry about a change of the ways into an account, and the email that tells the owner of it.</summary>
+    /// <summary>
+    /// Returns the calls that log a change to an account's sign-in methods and email the owner about it.
+    /// </summary>
     internal async Task<Call[]> AnnouncingAsync(
         ITransaction transaction,
         Viewer by,

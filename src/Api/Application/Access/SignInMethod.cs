@@ -2,13 +2,13 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>What a user has shown to begin a session.</summary>
+/// <summary>How a user proved their identity to begin a session.</summary>
 public sealed record SignInMethod(SessionKind Kind, bool HasSecondFactor)
 {
     /// <summary>The id of the passkey that was used.</summary>
     public string? Passkey { get; init; }
 
-    /// <summary>Of a sign-in at the identity provider.</summary>
+    /// <summary>Set only after a sign-in at the identity provider.</summary>
     public string? IdToken { get; init; }
 
     public static SignInMethod PasswordAlone { get; } = new(SessionKind.Password, HasSecondFactor: false);

@@ -9,7 +9,7 @@ using QRCoder;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>The account of a slip that still works.</summary>
+/// <summary>The account of a slip that is still valid.</summary>
 /// <param name="NeedsPassword">a post of the owner needs a second factor, and so a password</param>
 public sealed record ValidSlip(Account Account, bool NeedsPassword);
 

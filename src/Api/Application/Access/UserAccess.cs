@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>
 /// Decides which acts on accounts and posts need a second person. A restricted case may name anybody, so every act that gives access to an
-/// account needs one. An exception for some people would reveal who has access to no such case.
+/// account needs one. If some people were exempt, that would reveal that they have access to no restricted case.
 /// </summary>
 internal static class UserAccess
 {

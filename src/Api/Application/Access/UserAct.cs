@@ -34,7 +34,9 @@ public abstract record UserAct(PersonId Person)
     /// <summary>The act's name in the audit log. It must never change.</summary>
     public abstract string Name { get; }
 
-    /// <summary>Whether users may do this act for themselves. Stored requests contain this name.</summary>
+    /// <summary>
+    /// Whether users may do this act for themselves. Do not rename this property: stored requests contain its name.
+    /// </summary>
     public virtual bool IsOwn => false;
 
     internal virtual bool MayBeDoneBy(ActingUser by) => by.Administrator || IsOwn && by.Person == Person;

@@ -5,7 +5,7 @@ using Procedures.Checks;
 
 namespace Procedures.Api.Application.Access;
 
-/// <param name="Examples">the first of the organisations in which the post is vacant</param>
+/// <param name="Examples">the first few organisations in which the post is vacant</param>
 /// <param name="StandIns">the posts that get its work; empty if nobody does</param>
 public sealed record VacancyView(string Post, int Without, int Needed, string Examples, string StandIns);
 

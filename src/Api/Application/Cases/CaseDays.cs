@@ -6,7 +6,10 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>The day that pages show for a finished step.</summary>
 internal static class CaseDays
 {
-    /// <summary>Returns the day of a step. A step that calls a meeting gives only the meeting's day, so its own is that of its entry.</summary>
+    /// <summary>
+    /// Returns the day of a step. A step that convenes a meeting has only the meeting's planned day, so the day on
+    /// which it was entered is used.
+    /// </summary>
     public static DateOnly GetDay(HumanStep? step, DateOnly eventDate, Instant enteredAt) =>
         step is not null && GivesPlannedDay(step) ? enteredAt.Day : eventDate;
 

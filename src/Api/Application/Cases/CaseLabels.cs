@@ -21,13 +21,15 @@ internal static class CaseLabels
 
     public static string Dossier(string state, ViewContext context) => context.Say(DossierState.NameOf(state));
 
-    /// <summary>A paper that the system printed counts as checked, but nobody is said to have checked it.</summary>
+    /// <summary>
+    /// A paper that the system printed counts as checked, but its label does not say that a person checked it.
+    /// </summary>
     public static string Dossier(DossierState line, ViewContext context) =>
         line is { State: DossierState.Checked, CheckedBy: null }
             ? context.Say("Đã có trong hệ thống", "In the system")
             : Dossier(line.State, context);
 
-    /// <summary>The name of the case's end: the label of the finish node that gave it.</summary>
+    /// <summary>The name of the case's outcome: the label of the finish node that produced it.</summary>
     public static string? Outcome(CaseState @case, Definition definition, ViewContext context)
     {
         if (@case.Outcome is not { } outcome)

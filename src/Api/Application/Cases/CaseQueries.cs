@@ -179,7 +179,9 @@ public sealed class CaseQueries(
         return new Page<CaseRowView>([.. page.Items.Select(row => Row(row, context))], page.Next);
     }
 
-    /// <summary>As <see cref="ListAsync"/>, with one row for each cell's rating. A page does not end inside a rating.</summary>
+    /// <summary>
+    /// As <see cref="ListAsync"/>, with one row for each cell's rating. One rating is never split across two pages.
+    /// </summary>
     public async Task<Page<CaseRowView>> ListByRatingAsync(Viewer viewer, CaseQuery query, Language language)
     {
         var page = await ListAsync(viewer, query, language);

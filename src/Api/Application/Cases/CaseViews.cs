@@ -26,7 +26,7 @@ internal static class CaseViews
         var correctionRights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
-            // an answer waits until its request is closed, so the day of its wait would mislead
+            // An answer stays open until its request is closed, so the end date of its wait would mislead.
             .Where(deadline => !deadline.IsWait || definition.RequestRole is not RequestRole.Answers)
             .Select(deadline => DeadlineViews.Build(deadline, @case, definition, context))
             .OrderBy(deadline => deadline.Due)

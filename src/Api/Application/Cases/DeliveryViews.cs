@@ -4,8 +4,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>What has become of a reminder or notice, for the recipients who share that result.</summary>
-/// <param name="State">waiting, sent, failed, not-sent, or unknown for what an earlier release has handled</param>
+/// <summary>The delivery result of a reminder or notice, with the recipients who have that result.</summary>
+/// <param name="State">waiting, sent, failed, not-sent, or unknown if an earlier release handled it and recorded no
+/// result</param>
 /// <param name="Words">"Đã gửi trong thư ngày 06/01/2026"</param>
 public sealed record DeliveryView(string State, string Words, IReadOnlyList<string> Names);
 

@@ -48,7 +48,7 @@ internal static class History
         return new HistoryView(views);
     }
 
-    /// <summary>The day on which what an entry records happened.</summary>
+    /// <summary>The day on which the recorded action happened.</summary>
     public static DateOnly DayOf(CaseEntry entry, Definition definition)
     {
         var done = entry.Events.OfType<WorkItemCompleted>().FirstOrDefault();
@@ -62,8 +62,8 @@ internal static class History
         && CaseDays.LacksDay(step, done.Data);
 
     /// <summary>
-    /// A person whom a form names, such as a confirmer, acts in no post. The entry has the case's organisation, to which that person need
-    /// not belong.
+    /// The organisation is left out for a person whom a form names, such as a confirmer. That person acts through no
+    /// post, and may not belong to the case's organisation, which the entry stores.
     /// </summary>
     private static string Post(string role, OrganisationId? organisation, ViewContext context) =>
         organisation is { } at && context.Organisations.Roles.IsOfOrganisation(role)

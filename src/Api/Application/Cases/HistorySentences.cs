@@ -199,7 +199,7 @@ internal sealed class HistorySentences(
                 amendment.Reason,
                 issued.Paper.Step
             ),
-            // the line of its step names the province's paper
+            // The sentence about its step already names the province's paper.
             PaperIssued { IsOutside: true } => null,
             PaperIssued issued => DescribeIssue(issued.Paper),
             PaperScanned scanned => Line(

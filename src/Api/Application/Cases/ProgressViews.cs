@@ -117,7 +117,8 @@ internal static class ProgressViews
         );
 
     /// <summary>
-    /// Assigns the rows to phases. Several phases may lead to one lettered step, so it belongs to the phase that the case came from.
+    /// Assigns the rows to phases. Several phases may lead to the same step on a side path, so that step belongs to the
+    /// phase that the case came from.
     /// </summary>
     private static IEnumerable<ProgressView> GroupByPhase(List<ProgressView> rows, Layout layout, ViewContext context)
     {
@@ -189,7 +190,7 @@ internal static class ProgressViews
                     ahead.Add(step);
                 open.Enqueue(line.To);
             }
-        // a branch that skips steps must not bring its target before them
+        // If a branch skips some steps, its target must still be listed after those steps.
         var stepsBefore = ahead.SelectMany(step => ReachableFrom(definition, step.Id)).CountBy(id => id).ToDictionary();
         return [.. ahead.OrderBy(step => stepsBefore[step.Id])];
     }

@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>
-/// Lists the people with access to a restricted case (its circle). They can read the list, and so can the head of the
+/// Lists the people with access to a restricted case. They can read the list, and so can the head of the
 /// handling body, who also reads the access log. That head, or a person who can take the case over, may request access.
 /// For everybody else the case does not exist.
 /// </summary>

@@ -10,15 +10,15 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>A version with its workflow.</summary>
 public sealed record StoredDefinition(DefinitionVersion Version, string Json);
 
-/// <summary>The result of an act on a definition: the resulting version, or a refusal.</summary>
+/// <summary>The result of an operation on a definition: the resulting version, or a refusal.</summary>
 public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal, bool WasAlreadyDone = false)
 {
     public static implicit operator DefinitionResult(Refusal refusal) => new(null, refusal);
 }
 
 /// <summary>
-/// Saves, publishes, retracts and deletes workflows. Studio repeats a write when the response was lost, so every act checks whether it has
-/// been done already. Nobody can overwrite a change that they have not seen.
+/// Saves, publishes, retracts and deletes workflows. Studio repeats a write when the response was lost, so every
+/// operation checks whether it has been done already. Nobody can overwrite a change that they have not seen.
 /// </summary>
 [Singleton]
 public sealed class DefinitionCommands(
@@ -30,7 +30,10 @@ public sealed class DefinitionCommands(
     VersionInForce inForce
 )
 {
-    /// <summary>The version an editor asks for by Elsa's words: Latest, Published, Draft, LatestOrPublished or a number.</summary>
+    /// <summary>
+    /// Finds the version that an editor asks for with Elsa's options: Latest, Published, Draft, LatestOrPublished or a
+    /// number.
+    /// </summary>
     public async Task<StoredDefinition?> FindAsync(
         string procedure,
         VersionOptions options,
@@ -46,7 +49,8 @@ public sealed class DefinitionCommands(
     /// <summary>Saves the workflow as the procedure's draft.</summary>
     /// <param name="revision">the revision that the editor has seen; null: use the version id inside the workflow</param>
     /// <param name="overwrite">overwrite whatever is stored, as a confirmed import does</param>
-    /// <param name="restored">the earlier version that the workflow is. It always becomes a draft, with that version's origin</param>
+    /// <param name="restored">the earlier version that is being restored. It always becomes a draft with the same
+    /// origin</param>
     public async Task<DefinitionResult> SaveAsync(
         IncomingDefinition incoming,
         int? revision,
@@ -160,7 +164,7 @@ public sealed class DefinitionCommands(
     public ImmutableArray<DefinitionProblem> Errors(string json) => checks.Errors(WorkflowDocument.Parse(json));
 
     /// <summary>Retires the procedure, so that it starts no new cases. If it is retired already, nothing changes.</summary>
-    /// <param name="reason">Studio asks for no reason, so this says where the act was done</param>
+    /// <param name="reason">Studio asks for no reason, so this says where the procedure was retired</param>
     public async Task<DefinitionResult> RetractAsync(
         string procedure,
         string reason,
@@ -302,7 +306,7 @@ public readonly record struct VersionOptions(string Word)
 
     public static VersionOptions Parse(string? word) => new(string.IsNullOrWhiteSpace(word) ? "" : word.Trim());
 
-    /// <param name="all">of one procedure, the latest first</param>
+    /// <param name="all">all versions of one procedure, the latest first</param>
     public IEnumerable<DefinitionVersion> List(ImmutableArray<DefinitionVersion> all) =>
         Word.ToUpperInvariant() switch
         {

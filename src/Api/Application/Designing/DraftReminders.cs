@@ -93,7 +93,10 @@ public sealed class DraftReminders(
         || error.Path.StartsWith("spans", StringComparison.Ordinal)
         || (error.Node == reminder.Of && error.Path.StartsWith("deadline", StringComparison.Ordinal));
 
-    /// <summary>The path from the start, and then short cuts: straight to the step, and without the conditions for opening a case.</summary>
+    /// <summary>
+    /// Returns the paths to try: first from the start, then straight to the step. Both are then repeated without the
+    /// conditions for opening a case.
+    /// </summary>
     private static IEnumerable<(Definition Definition, JsonObject[] Steps)> PathsTo(
         DraftReminder reminder,
         Span? span,

@@ -6,7 +6,10 @@ namespace Procedures.Api.Application.Designing;
 /// </summary>
 internal static class Edits
 {
-    /// <summary>Studio drops every other property of a workflow as a whole, so its absence is not an edit.</summary>
+    /// <summary>
+    /// The top-level properties that Studio keeps. It drops all others, so if one of those is missing, the user did not
+    /// remove it.
+    /// </summary>
     private static readonly string[] ElsaContent =
     [
         "description",

@@ -4,7 +4,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>The changes of the register that a step may bring: their names, and what each asks for. Kinds and values are those of <see cref="RegisterEffect"/> itself.</summary>
+/// <summary>
+/// Lists the changes that a step can make to the register, with their names and values. They are read from
+/// <see cref="RegisterEffect"/> by reflection.
+/// </summary>
 internal static class EffectWords
 {
     private static readonly Dictionary<Type, string> FieldTypes = new()

@@ -136,7 +136,7 @@ public sealed class IncomingDefinition
         return definition is not null;
     }
 
-    /// <summary>Says so if the reason for a refusal is that Elsa 2 wrote the file.</summary>
+    /// <summary>If Elsa 2 wrote the file, replaces the refusal's sentence with one that says so.</summary>
     private static Refusal WithElsa2Hint(Refusal refusal, WorkflowDocument file) =>
         Elsa2.Wrote(file) ? refusal with { Sentence = Elsa2.Sentence } : refusal;
 
@@ -157,7 +157,8 @@ public sealed class IncomingDefinition
     }
 
     /// <summary>
-    /// Says that this is an edit of a stored workflow. What the editor has not changed is then written as it is stored.
+    /// Marks this as an edit of a stored workflow. The parts that the editor has not changed are then written exactly
+    /// as they are stored.
     /// </summary>
     internal void BaseOn(string stored) => editedVersion = stored;
 

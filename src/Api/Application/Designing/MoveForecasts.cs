@@ -31,7 +31,9 @@ public sealed record GroupView(
         ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
 }
 
-/// <summary>Asks the engine what would become of each running case if it moved to a version. Nothing is written.</summary>
+/// <summary>
+/// Asks the engine what would happen to each running case if it moved to a version. Nothing is written.
+/// </summary>
 [Singleton]
 public sealed class MoveForecasts(
     RunningCases cases,

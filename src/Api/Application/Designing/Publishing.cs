@@ -24,7 +24,8 @@ public sealed record PreviewView(
 }
 
 /// <param name="Total">how many cases were chosen to move, counting only those that the viewer may know of</param>
-/// <param name="UndoUntil">the event that ends the chance to undo: the first act in one of its cases; null if it cannot be undone</param>
+/// <param name="UndoUntil">the event that ends the chance to undo: the first action in one of its cases; null if it
+/// cannot be undone</param>
 public sealed record PublicationView(
     string Version,
     int VersionNumber,
@@ -206,7 +207,7 @@ public sealed class PublishingCommands(
         return (await LatestAsync(procedure))!;
     }
 
-    /// <summary>The latest publication: how far its move has come, and whether it can be undone.</summary>
+    /// <summary>The latest publication: the progress of its move, and whether it can be undone.</summary>
     public async Task<PublicationView?> LatestAsync(string procedure)
     {
         if (await publications.LatestAsync(procedure) is not { } publication)
@@ -266,7 +267,9 @@ public sealed class PublishingCommands(
         await publications.RecordStayedAsync(publication.VersionId, result.Stayed);
     }
 
-    /// <summary>How many cases would move, and whether every step that vanished for them has another in its place.</summary>
+    /// <summary>
+    /// Counts the cases that would move. Refuses if one of them is at a removed step that has no replacement.
+    /// </summary>
     private async Task<Result<int>> CountMovingAsync(
         string procedure,
         ImmutableArray<CaseGroup> move,

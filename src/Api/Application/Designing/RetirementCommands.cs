@@ -11,7 +11,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>Retires a procedure or takes it back into use. Both acts are written to the audit log. Running cases continue either way.</summary>
+/// <summary>
+/// Retires a procedure or takes it back into use. Both actions are written to the audit log. Running cases continue
+/// either way.
+/// </summary>
 [Singleton]
 public sealed class RetirementCommands(
     IDatabase database,
@@ -62,7 +65,7 @@ public sealed class RetirementCommands(
     }
 
     /// <summary>Puts the last used version back into force, if everything that it refers to still exists.</summary>
-    /// <param name="reason">where the act was done, if not on the page of the procedures</param>
+    /// <param name="reason">where the action was taken, if not on the Procedures page</param>
     public async Task<Refusal?> ReinstateAsync(string procedure, ActingUser by, string? reason = null)
     {
         if (await versions.ListAsync(procedure) is not { IsEmpty: false } all)

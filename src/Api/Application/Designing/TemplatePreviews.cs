@@ -129,7 +129,7 @@ public sealed class TemplatePreviews(
                 .Select(template => (template.Key, template.Name.In(language))),
         ];
 
-    /// <summary>The templates by which a paper may be printed, by their names.</summary>
+    /// <summary>The templates with which a paper may be printed, sorted by name.</summary>
     public static IEnumerable<WordView> PaperTemplates(ReferenceData current, DateOnly today) =>
         TemplateNames(current, today)
             .Where(template => template.Key[0] != TemplateKind.Part)

@@ -14,14 +14,14 @@ namespace Procedures.Api.Application.Designing;
 public sealed record CasesMovedView(int Moved, IReadOnlyList<StayedCase> Stayed);
 
 /// <summary>Which open cases of a procedure move to which version, and why.</summary>
-/// <param name="Includes">gets a case's group</param>
+/// <param name="Includes">says whether the cases of a group move</param>
 internal sealed record VersionMove(string Procedure, string Version, string Reason, Func<CaseGroup, bool> Includes)
 {
     /// <summary>Removed steps, each with the step that takes its place.</summary>
     public ImmutableSortedDictionary<string, string> Mapping { get; init; } =
         ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Gets the number of cases that a batch has moved.</summary>
+    /// <summary>Is called after each batch, with the number of cases that it has moved.</summary>
     public Func<int, Task> OnProgress { get; init; } = _ => Task.CompletedTask;
 }
 

@@ -15,7 +15,9 @@ public sealed record VersionView(
     int Revision
 )
 {
-    /// <summary>The id of the shipped version from which it came; null in a procedure of the office's own.</summary>
+    /// <summary>
+    /// The id of the shipped version from which it came; null in a procedure that the office created.
+    /// </summary>
     public string? Origin { get; init; }
 
     /// <summary>A release has shipped a newer version than its origin.</summary>

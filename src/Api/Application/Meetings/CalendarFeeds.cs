@@ -49,7 +49,8 @@ public sealed class CalendarFeeds(
     {
         var tasks = (await work.TasksOfAsync(person)).FindAll(task => task is { Restricted: false, Due: not null });
         var summaries = await cases.SummariesAsync(tasks.Select(task => task.Case));
-        // A deadline moves only by an entry of its case, so the latest entry numbers and dates the deadline.
+        // A deadline changes only with a new entry in its case. So the latest entry gives the calendar event its
+        // sequence number and time of change.
         var latest = await store.LatestEntriesAsync(summaries.Keys);
         return from task in tasks
             let summary = summaries[task.Case]

@@ -38,7 +38,8 @@ public sealed record PeriodFigureView(
     public int Lapsed { get; init; }
 }
 
-/// <param name="Results">period → outcome: held, not-held, no-entry …; null: it may still be entered; a period that is missing was not owed</param>
+/// <param name="Results">period → outcome: held, not-held, no-entry …; null: it may still be entered; if a period is
+/// missing, the cell did not have to meet in it</param>
 public sealed record CellMeetingsView(
     OrganisationReference Cell,
     string Above,

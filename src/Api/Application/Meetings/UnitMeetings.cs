@@ -11,7 +11,9 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
     /// <summary>Up to this many cells are listed one by one.</summary>
     private const int MaxCells = 100;
 
-    /// <summary>Sums by the units directly below the top, the weakest first. Empty where cells are listed.</summary>
+    /// <summary>
+    /// Sums by the units directly below the top, the weakest first. Empty if the page lists the cells one by one.
+    /// </summary>
     internal static UnitMeetings[] Below(OrganisationId top, MeetingFiguresView figures, ViewContext context)
     {
         if (figures.Cells.Count <= MaxCells)
@@ -52,7 +54,7 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
 }
 
 /// <summary>What the page of meetings shows.</summary>
-/// <param name="Top">whose cells are counted</param>
+/// <param name="Top">the organisation whose cells are counted</param>
 public sealed record MeetingBoard(
     OrganisationReference Top,
     MeetingFiguresView Figures,

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>A blank that a paper was made with, although nobody chose to leave it.</summary>
+/// <summary>A blank that is still empty in a finished paper, although nobody chose to leave it empty.</summary>
 /// <param name="Paper">the paper's id in its case</param>
 /// <param name="Label">the words around the blank</param>
 public sealed record PaperGapView(string Paper, string Id, string Label);
@@ -30,7 +30,10 @@ public sealed record PaperReview(IReadOnlyList<PaperGapView> Gaps, IReadOnlyList
 [Singleton]
 public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
-    /// <summary>Reviews the papers that a task has made. Of a list, only the row of its own case is read.</summary>
+    /// <summary>
+    /// Reviews the papers that a task has made. In a paper that lists many cases, only the row of the task's case is
+    /// read.
+    /// </summary>
     public async Task<PaperReview> ReviewAsync(Viewer viewer, WorkItemKey key)
     {
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)

@@ -16,12 +16,13 @@ public sealed class PaperQrCodes(MailLinks addresses)
     private static readonly byte[] White = [255, 255, 255];
 
     /// <summary>
-    /// Returns null for a paper that nobody signs, such as a ballot. It must not lead back to the case or reveal whose it is.
+    /// Returns null for a paper that nobody signs, such as a ballot. Such a paper must not lead back to the case or
+    /// reveal whose it is.
     /// </summary>
     public byte[]? Render(CaseId @case, string paper, string html) =>
         PaperContent.HasSignature(html) ? Draw(addresses.ToPaper(@case, paper)) : null;
 
-    /// <summary>For a form that is filled in by hand, and typed into its step later.</summary>
+    /// <summary>Returns the code for a form that is filled in by hand and typed into its step later.</summary>
     public byte[]? OfStep(string workItem) => Draw(addresses.GetUrl($"/work-items/{workItem}"));
 
     private byte[]? Draw(string address)

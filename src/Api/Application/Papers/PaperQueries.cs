@@ -32,7 +32,10 @@ public sealed record PrintedPaperView(
     /// <summary>The image of the QR code that leads to the paper's step.</summary>
     public byte[]? Code => DeferredCode?.Value;
 
-    /// <summary>Most papers of a sheet's preview are printed only to find their blanks, and nobody sees them.</summary>
+    /// <summary>
+    /// The QR code is drawn on demand, because most papers of a sheet's preview are printed only to find their blanks,
+    /// and nobody sees them.
+    /// </summary>
     public Lazy<byte[]?>? DeferredCode { get; init; }
 
     /// <summary>Photos and scans of it, as it was signed.</summary>
@@ -49,7 +52,8 @@ public sealed record PrintedPaperView(
     public IReadOnlyList<PaperNotice> Notices { get; init; } = [];
 
     /// <summary>
-    /// It has a number and states a value that was corrected, but its issuer has not corrected it yet.
+    /// The paper has a number and states a value that was corrected since, but its issuer has not corrected the paper
+    /// yet.
     /// </summary>
     [JsonIgnore]
     public bool AwaitsCorrection { get; init; }
@@ -82,7 +86,7 @@ public sealed record PrintedPaperView(
 /// <param name="Rule">leads to the rule's page; null for the competence table</param>
 public sealed record AssumedView(string Words, string? Rule);
 
-/// <param name="Cited">false: no text is known for it, so that the paper cannot cite it</param>
+/// <param name="Cited">false: no legal text is known for the value, so the paper cannot cite it</param>
 public sealed record GroundView(string Words, string? Rule, bool Cited);
 
 /// <summary>
@@ -144,7 +148,7 @@ public sealed class PaperQueries(
         };
     }
 
-    /// <summary>Returns every paper of a case that the viewer may know, in the order in which they were made.</summary>
+    /// <summary>Returns every paper of a case that the viewer may see, in the order in which they were made.</summary>
     public async Task<IReadOnlyList<PrintedPaperView>> AllAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
@@ -208,7 +212,8 @@ public sealed class PaperQueries(
     }
 
     /// <summary>
-    /// Of the papers for the rows of one step, only that with the same number is known to be the successor.
+    /// Finds the valid paper that replaces a void one. If a step issues one paper for each row, only a paper with the
+    /// same number is known to be the successor.
     /// </summary>
     private static CasePaper? SuccessorOf(PaperInCase wanted) =>
         wanted.Paper is { LapsedOn: not null, Correction: null } paper

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Papers;
 /// <summary>The line of a paper as a page shows it.</summary>
 public sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<ScanView> Scans);
 
-/// <summary>Puts photos and scans on the line of a paper, for pages and the API alike.</summary>
+/// <summary>Attaches photos and scans to the line of a paper. Both the pages and the API use it.</summary>
 [Singleton]
 public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCommands commands)
 {

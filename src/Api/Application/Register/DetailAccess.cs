@@ -12,7 +12,7 @@ internal static class DetailAccess
         directory.Find(cell) is not null
         && RegisterRights.MaySeeDetailsOf(cell, viewer.Person, directory, viewer.Today);
 
-    /// <summary>Lets a filter look for its words in a detail instead of the name.</summary>
+    /// <summary>Returns a filter that searches one of the members' details instead of their names.</summary>
     /// <param name="detail">null for the name</param>
     public static MemberFilter Searching(
         MemberFilter filter,

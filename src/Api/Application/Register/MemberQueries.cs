@@ -96,7 +96,7 @@ public sealed class MemberQueries(
             viewer.Today
         );
 
-    /// <summary>Whether the viewer may add members at all. The act itself checks the cell.</summary>
+    /// <summary>Whether the viewer may add members at all. The command itself checks the cell.</summary>
     public bool MayAdd(Viewer viewer) => viewer.Posts.Any(post => MayEdit(viewer, post.Organisation));
 
     /// <summary>Returns a person with the history and the cases that the viewer may see; null if the viewer may not see the person.</summary>
@@ -124,7 +124,8 @@ public sealed class MemberQueries(
         var details = id == viewer.Person || MaySeeDetails(viewer, found.Record.Cell) ? found.Record.Details : default;
         return new MemberPageView(
             View(found.Record, context),
-            // A row from a case that the viewer may not know is shown only if everybody can see its effect: the membership ended.
+            // A row from a case that the viewer may not see is shown only if everybody can see its effect: the
+            // membership ended.
             [
                 .. EffectiveRows(found.History)
                     .Where(row => !restricted.Contains(row.Cause) || MemberStates.HasEnded(row.Record.State))
@@ -136,7 +137,7 @@ public sealed class MemberQueries(
                         MemberStates.LabelOf(MemberStates.Redact(row.Record.State, visibility)).In(context.Language),
                         CellOf(row, context)
                     ))
-                    // rows that differ only in what the page does not show, such as the helper
+                    // rows that differ only in what the page does not show, such as the mentor
                     .Distinct(),
             ],
             memberCases.Items

@@ -14,7 +14,7 @@ public sealed record MyCellView(
     /// <summary>Whether the cell has a meeting to enter, or will get one.</summary>
     public bool ExpectsMeeting { get; init; }
 
-    /// <summary>About when the next meeting will be, while it has no case yet.</summary>
+    /// <summary>The likely day of the next meeting, as long as that meeting has no case.</summary>
     public DateOnly? UsualNextDay { get; init; }
 }
 

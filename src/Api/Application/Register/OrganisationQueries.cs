@@ -9,7 +9,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>
-/// Reads the tree for one viewer: the viewer's organisations and all below them. Of those above, only the names that a case needs.
+/// Reads the tree for one viewer: the viewer's organisations and all below them. For organisations above them, it
+/// returns only the names that a case needs.
 /// </summary>
 [Singleton]
 public sealed class OrganisationQueries(
@@ -42,7 +43,7 @@ public sealed class OrganisationQueries(
         && directory.Find(id) is not null
         && RegisterRights.MayEdit(directory.TypeAt(id, viewer.Today), id, viewer.Person, directory, viewer.Today);
 
-    /// <summary>Whether the viewer may add any organisation at all. The act itself checks the place.</summary>
+    /// <summary>Whether the viewer may add any organisation at all. The command itself checks the place.</summary>
     public bool MayAdd(Viewer viewer) =>
         viewer.Posts.Any(post =>
             RegisterRights.MayEdit(
@@ -98,7 +99,7 @@ public sealed class OrganisationQueries(
     )
     {
         var context = views.Context(viewer, language);
-        // the audit log names an organisation in other acts too, such as figures, signing and service accounts
+        // the audit log names an organisation in other entries too, such as figures, signing and service accounts
         var changes = (await users.ActsAsync(id, [])).Where(RegisterWords.IsAboutRegister);
         return
         [
@@ -111,7 +112,7 @@ public sealed class OrganisationQueries(
         Find(viewer, id, language) is { } view ? view with { Members = await members.CountAsync(id) } : null;
 
     /// <summary>
-    /// The children of <paramref name="parent"/>, or those whose name holds <paramref name="query"/>, or else the
+    /// The children of <paramref name="parent"/>, or those whose name contains <paramref name="query"/>, or else the
     /// viewer's own and all below, in the order of the tree. Each has the members counted in it and below.
     /// </summary>
     public async Task<Page<OrganisationView>> ListAsync(
@@ -134,7 +135,7 @@ public sealed class OrganisationQueries(
         return new([.. page.Select(id => View(id, context) with { Members = counts[id].Total })], next);
     }
 
-    /// <summary>All that <see cref="ListAsync"/> has on its pages.</summary>
+    /// <summary>Returns the ids of all organisations that <see cref="ListAsync"/> lists, without paging.</summary>
     internal IEnumerable<OrganisationId> Listed(Viewer viewer, int? parent, string? query)
     {
         var directory = referenceData.Current.Directory;
@@ -168,7 +169,7 @@ public sealed class OrganisationQueries(
     }
 
     /// <param name="ids">in the order of the tree</param>
-    /// <param name="cursor">the place of the last organisation of the page before</param>
+    /// <param name="cursor">the tree position of the last organisation on the previous page</param>
     public static (IReadOnlyList<OrganisationId> Items, string? Next) PageAfter(
         IEnumerable<OrganisationId> ids,
         string? cursor,

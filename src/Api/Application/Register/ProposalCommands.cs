@@ -101,7 +101,7 @@ public sealed class ProposalCommands(
         return RegisterRights.MayEditMembersOf(cell, by.Person, directory, by.Today) ? act : null;
     }
 
-    /// <summary>Those that the viewer has to answer, or has made.</summary>
+    /// <summary>Returns only the proposals that the viewer has to answer, or has made.</summary>
     private IEnumerable<ProposalView> ViewsOf(IEnumerable<StoredProposal> stored, Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);

@@ -71,7 +71,7 @@ internal static class RegisterAccess
         );
         var ofSeats = VoteBaseChange.ListForSeats(decision.Seats, facts.Directory);
         var title = TitleOf(act, new(record.Name));
-        // an approver must not approve a change of their own record; other members are not written to
+        // an approver must not approve a change of their own record; other members are not notified
         var isApprover = facts.Directory.PostsOf(act.Person, guard.Today).Any(post => GuardedPosts.Approves(post.Role));
         return new(title, VoteBaseChange.Earliest([.. ofCells, .. ofSeats]))
         {

@@ -10,10 +10,10 @@ namespace Procedures.Api.Application.Register;
 /// Reads the input that edits the register, from a page or from the API. A field that is not given is unchanged. An empty field is cleared.
 /// </summary>
 /// <param name="valueOf">the value of a field: null when it is not given</param>
-/// <param name="names">the names of the given fields, among which are the office's own columns</param>
+/// <param name="names">the names of the given fields, including the office's custom columns</param>
 public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumerable<string>? names = null)
 {
-    /// <summary>The two fields with which a page adds a column of the office's own.</summary>
+    /// <summary>The names of the two fields with which a page adds a custom column.</summary>
     public const string NewTitle = "newTitle",
         NewValue = "newValue";
 
@@ -143,7 +143,9 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
         }
     }
 
-    /// <summary>An export must not have two columns that an import takes for the same.</summary>
+    /// <summary>
+    /// The title must be new: otherwise an export would have two columns that an import reads as the same field.
+    /// </summary>
     private static Text? FaultOfTitle(string title)
     {
         if (title.Length == 0)

@@ -7,7 +7,9 @@ internal sealed record ReroutedCase(CaseId Case, Command Command)
 {
     private const string LateReason = "Phân công lại theo một thay đổi trước đó.";
 
-    /// <summary>The user's permission was checked when the register was changed.</summary>
+    /// <summary>
+    /// Acts as an administrator, because the user's permission was checked when the register was changed.
+    /// </summary>
     public static readonly Actor Register = Actor.Clock with { Administrator = true };
 
     public string Key =>

@@ -93,7 +93,7 @@ public sealed class Rerouting(
             {
                 await ReroutePendingAsync();
             }
-#pragma warning disable CA1031 // the change itself is written, and what is left is taken up again within seconds
+#pragma warning disable CA1031 // the change is already stored, and re-routing is retried within seconds
             catch (Exception exception)
 #pragma warning restore CA1031
             {
@@ -165,7 +165,7 @@ public sealed class Rerouting(
         return await SendOneByOneAsync(cases.Select(id => new ReroutedCase(id, command)), cancel);
     }
 
-    /// <summary>Each case gets a commit of its own: it may change the register, or open again.</summary>
+    /// <summary>Commits each case separately, because the command may change the register or reopen the case.</summary>
     private async Task<int> SendOneByOneAsync(IEnumerable<ReroutedCase> commands, CancellationToken cancel)
     {
         var written = 0;

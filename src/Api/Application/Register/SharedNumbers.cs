@@ -4,11 +4,13 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>A number that several members have, with those of them whose records the viewer keeps.</summary>
+/// <summary>A number that several members have. It lists only the members whose records the viewer may edit.</summary>
 /// <param name="Kind">"Số lý lịch", or the name of a kind of record</param>
 public sealed record SharedNumberView(string Kind, IReadOnlyList<SharedNumber> Holders);
 
-/// <summary>Lists duplicate numbers. Only the members' own papers say whose number is wrong.</summary>
+/// <summary>
+/// Lists duplicate numbers. The system cannot tell whose number is wrong: only the members' papers show that.
+/// </summary>
 [Singleton]
 public sealed class SharedNumbers(SharedNumberStore numbers, MemberQueries members)
 {

@@ -9,8 +9,8 @@ namespace Procedures.Api.Application.Registration;
 public static class MailRegistration
 {
     /// <summary>
-    /// Registers the <see cref="IMailTransport"/> that <see cref="SmtpOptions"/> ask for. Contradictory settings stop the
-    /// start with one sentence each.
+    /// Registers the <see cref="IMailTransport"/> that <see cref="SmtpOptions"/> ask for. Contradictory settings stop
+    /// the host from starting, and each problem gets its own error message.
     /// </summary>
     public static IServiceCollection AddProceduresMail(this IServiceCollection services, IConfiguration configuration)
     {

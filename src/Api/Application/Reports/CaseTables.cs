@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Reports;
 namespace Procedures.Api.Application.Reports;
 
 /// <summary>The view "Cases" of a report: groups with their sums, or the cases themselves.</summary>
-/// <param name="Columns">of groups, the numbers that are summed; of a list, what each row has</param>
+/// <param name="Columns">for groups, the columns that are summed; for a list, the columns of each row</param>
 /// <param name="Groups">empty for a list</param>
 /// <param name="Rows">one page of cases, the newest first; empty for groups</param>
 /// <param name="Next">send it as <c>cursor</c> to get the following page; null on the last page</param>
@@ -46,7 +46,7 @@ public sealed record CaseGroupView(
 }
 
 /// <param name="Values">by the id of the column: a number, an ISO date, a text, an id, or a list of ids</param>
-/// <param name="Words">the same values as a person reads them</param>
+/// <param name="Words">the same values, formatted for display</param>
 public sealed record CaseLineView(
     string Id,
     string Number,

@@ -3,7 +3,9 @@ using Procedures.Api.Storage.Reports;
 
 namespace Procedures.Api.Application.Reports;
 
-/// <summary>Names the damaged cases for which reports wait. A restricted case is in no report, so it is never named.</summary>
+/// <summary>
+/// Names the damaged cases that block reports. A restricted case is in no report, so it is never named.
+/// </summary>
 internal sealed class ReportChecks(UnreadableCases unreadable) : IHealthChecks
 {
     private const string Id = "reports";

@@ -132,7 +132,7 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
         };
     }
 
-    /// <summary>A field that a later version has made private is no column, not even for earlier cases.</summary>
+    /// <summary>If a later version has made a field private, it gets no column, not even for earlier cases.</summary>
     private IEnumerable<ReportColumn> ListForFields()
     {
         var fields =
@@ -176,7 +176,8 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
             : field.Options;
 
     /// <summary>
-    /// A value of another type, from before the field was changed, counts as not recorded. A single choice fits a multiple one.
+    /// A value of another type, from before the field was changed, counts as not recorded. A single choice is still
+    /// valid in a multiple-choice field.
     /// </summary>
     private static ReportCell CellOf(ReportedCase @case, string path, ReportType type)
     {

@@ -115,7 +115,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
     {
         if (column.Type == ReportType.Date)
             return Dates.ParseIsoOrNull(Operand)?.DayNumber;
-        // an address has a decimal point in both languages
+        // a number in a URL always uses a decimal point, whatever the language
         return column.Type == ReportType.Number ? TypedNumber.Read(Operand, Language.English, column.IsMoney) : null;
     }
 }

@@ -11,7 +11,10 @@ public sealed record ReportQuery(string Procedure)
     public const string AllVersions = "all";
     public const string VersionInUse = "in-use";
 
-    /// <summary>As a group: list the cases. As the columns: add none.</summary>
+    /// <summary>
+    /// As the value of <see cref="Group"/>, it lists the cases without grouping. In <see cref="Columns"/>, it adds no
+    /// columns.
+    /// </summary>
     public const string None = "none";
 
     /// <summary>The parameter in which a form names the procedure that it was showing.</summary>

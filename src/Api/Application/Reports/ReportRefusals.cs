@@ -3,7 +3,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Reports;
 
-/// <summary>Why a report waits: it would lack cases.</summary>
+/// <summary>
+/// The refusals for a report that would be incomplete, because some cases are not counted yet or cannot be read.
+/// </summary>
 public static class ReportRefusals
 {
     private const string UnreadableCode = "case-unreadable";

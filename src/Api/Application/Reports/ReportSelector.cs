@@ -113,7 +113,9 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
         return selection;
     }
 
-    /// <summary>Selects as an export needs it: null if the report is not found, and any other refusal is thrown.</summary>
+    /// <summary>
+    /// Selects the cases for an export. Returns null if the report is not found, and throws any other refusal.
+    /// </summary>
     internal async Task<ReportSelection?> SelectForExportAsync(
         Viewer viewer,
         ReportQuery query,
@@ -134,7 +136,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
         return new ReportColumns(versions, views.Context(viewer, language)).All().ToArray();
     }
 
-    /// <summary>The latest comes first. A procedure that awaits its order has none.</summary>
+    /// <summary>The latest comes first. Empty for a procedure that is switched off.</summary>
     private static Definition[] VersionsOf(string procedure, DefinitionCatalogue catalogue) =>
         catalogue.IsOff(procedure) ? [] : [.. catalogue.AllOf(procedure).OrderByDescending(version => version.Version)];
 
@@ -164,7 +166,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
     private static FigurePeriod? PeriodOf(ReportQuery query, DateOnly today) =>
         query.Period is null ? null : ReportPeriods.DaysOf(query.Period, today);
 
-    /// <param name="scopeTests">they need only what is also known of a case that cannot be read</param>
+    /// <param name="scopeTests">tests that use only the data that is known even for an unreadable case</param>
     private async Task<Result<List<ReportedCase>>> ReadAsync(
         ReportQuery query,
         ViewContext context,

@@ -26,7 +26,10 @@ public sealed record SavedViewView(
     public string Address => $"/statistics?saved={Id}";
 }
 
-/// <summary>What a person enters to save a view. Of somebody else's view, only the last two count.</summary>
+/// <summary>
+/// What a person enters to save a view. For somebody else's view, only the choices for the dashboard and the brief are
+/// used.
+/// </summary>
 /// <param name="Query">null keeps the query of an existing view</param>
 public sealed record SaveViewRequest(
     string? Name = null,
@@ -37,8 +40,8 @@ public sealed record SaveViewRequest(
 );
 
 /// <summary>
-/// Saves views of reports. A view holds a question and no figures, so sharing it shows nobody another unit's cases.
-/// It reaches the holders of a post in its owner's unit and below.
+/// Saves views of reports. A view stores a query and no figures, so sharing it shows nobody another unit's cases.
+/// It is shared with the holders of a post in its owner's unit and below.
 /// </summary>
 [Singleton]
 public sealed class SavedViews(SavedViewStore store, ReportSelector selector, ViewContexts views)
@@ -91,7 +94,10 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
         return viewer.Posts.IsEmpty ? [] : [.. posts.Select(role => (role, context.Say(roles.LabelOf(role))))];
     }
 
-    /// <summary>Returns the view's query for a reader. If it names a unit that the reader does not see, it is about their own.</summary>
+    /// <summary>
+    /// Returns the view's query for a reader. If it names a unit that the reader may not see, the reader's own units
+    /// are used instead.
+    /// </summary>
     public ReportQuery QueryOf(SavedViewView view, Viewer viewer)
     {
         var query = ReportQuery.Read(view.Query);

@@ -9,7 +9,7 @@ public static class StatisticsWords
 
     public static string Number(decimal number, Language language) => number.ToString("#,0.#", language.NumberFormat());
 
-    /// <summary>Rounded down, so that 100 % means all. A part that is not nothing shows as at least 1 %.</summary>
+    /// <summary>Rounded down, so that 100 % means all. A part above zero shows as at least 1 %.</summary>
     public static string Share(int part, int whole, Language language)
     {
         var percent = Math.Max(part * 100L / Math.Max(whole, 1), Math.Min(part, 1));

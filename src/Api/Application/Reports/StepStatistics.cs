@@ -17,7 +17,8 @@ public sealed class StepStatistics
     private readonly DateOnly today;
     private readonly TaskCalendar calendar;
 
-    // the store shares one copy of each id, so ids need no hashing
+    // the store shares one string instance for each step id, so ids are compared by reference, without hashing their
+    // text
     private readonly Dictionary<string, TaskTally> steps = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<UnitGroup, TaskTally> units = [];
     private readonly Dictionary<int, TaskTally> months = [];
@@ -138,7 +139,7 @@ public sealed class StepStatistics
     private TimeBarView Bar(TaskTally tally, string name, string by, string key) =>
         tally.AsBar(name, Query.AddressOfTasks(by, key));
 
-    /// <summary>Where open tasks have waited the most days together comes first.</summary>
+    /// <summary>Sorts the bars by the total days that their open tasks have waited, the highest first.</summary>
     private static TimeBarView[] SlowestFirst(IEnumerable<TimeBarView> bars) =>
         [
             .. bars.OrderByDescending(bar => Math.Round(bar.Open * bar.OpenDays ?? 0))

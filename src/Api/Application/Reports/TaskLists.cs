@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reports;
 /// <param name="Only">see <see cref="TaskLists.Open"/></param>
 public sealed record TaskListQuery(string? By, string? Key, string? Only, int Start);
 
-/// <param name="Days">in words</param>
+/// <param name="Days">how long the task took or has waited, as display text</param>
 public sealed record TaskLineView(CaseSummary Case, string StepName, string Unit, DateOnly OpenedOn, string Days)
 {
     public bool IsLate { get; init; }

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Reports.Leading;
 namespace Procedures.Api.Application.Reports;
 
 /// <summary>The view "Where they wait" of a report.</summary>
-/// <param name="Cases">over how many cases</param>
+/// <param name="Cases">how many cases the report covers</param>
 public sealed record StepStatisticsView(
     string Procedure,
     string Name,
@@ -47,7 +47,7 @@ public sealed record StepTimeView(
     /// <summary>How often it was or is late.</summary>
     public int Late { get; init; }
 
-    /// <summary>The working days that its open tasks have waited together.</summary>
+    /// <summary>The total working days that its open tasks have waited.</summary>
     public long TotalOpenDays { get; init; }
 
     /// <summary>The age of the oldest open task; null if none is open.</summary>
@@ -85,11 +85,11 @@ public sealed record TimeBarView(
     public decimal LongerDays => Math.Max(DoneDays ?? 0, OpenDays ?? 0);
 }
 
-/// <summary>The step whose open tasks have waited the most working days together.</summary>
+/// <summary>The step whose open tasks have waited the most working days in total.</summary>
 /// <param name="Unit">the unit that has most of them</param>
 public sealed record Bottleneck(string Step, string StepName, int Open, int OldestDays, string Unit, int OpenInUnit);
 
-/// <summary>Figures of whole cases. All but the days count cases.</summary>
+/// <summary>Figures about whole cases. Each is a number of cases, except the durations in days.</summary>
 /// <param name="MedianDays">in calendar days, of the cases that have reached an end and were not stopped</param>
 /// <param name="Ended">the number of those cases</param>
 public sealed record WholeCasesView(int Running, int Ended, decimal? MedianDays, int? NineOfTenDays)

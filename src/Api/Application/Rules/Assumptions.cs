@@ -108,8 +108,8 @@ public sealed class Assumptions(
     internal Refusal? Check(IReadOnlyList<string>? ids) =>
         ids?.Except(Candidates().Select(value => value.Recorded)).Any() == true ? NotAssumed : null;
 
-    /// <summary>Returns the calls that record the acceptances. The first acceptance of a value stands.</summary>
-    /// <param name="transaction">it has locked the audit log</param>
+    /// <summary>Returns the calls that record the acceptances. A value that is already accepted is skipped.</summary>
+    /// <param name="transaction">must already hold the lock on the audit log</param>
     internal async Task<Call[]> AcceptingAsync(ITransaction transaction, ActingUser by, IReadOnlyList<string>? ids)
     {
         if (ids is null or [])
@@ -142,7 +142,9 @@ public sealed class Assumptions(
 
     private bool IsAnswer(RuleValue value) => questions.AnsweredBy(value.Id) is not null;
 
-    /// <summary>The words of a yes-or-no rule state what holds if it is on.</summary>
+    /// <summary>
+    /// The text of a yes-or-no rule describes only the "yes", so the answer to an open question is appended.
+    /// </summary>
     private Text WordsOf(RuleValue value) =>
         value is { Content: FlagRule, Short: { } answer } && IsAnswer(value)
             ? new($"{value.Vi}: {answer.Vi}", $"{value.En}: {answer.En}")

@@ -299,7 +299,7 @@ public sealed class CalendarCommands(
         return oldDay == entry.Day ? plan : PlanMove(plan, oldDay, current);
     }
 
-    /// <summary>Adds to the plan of a new date that the old date ceases to apply.</summary>
+    /// <summary>Extends the plan for the new date with the removal of the old date.</summary>
     private Result<Plan> PlanMove(Plan plan, DateOnly oldDay, ReferenceData current)
     {
         var (organisation, newDay, entered, words) = plan;

@@ -20,7 +20,7 @@ public sealed record CalendarRequest(
     [Required] string? Reason
 )
 {
-    /// <summary>The date that the entry has had so far. If it differs from <c>day</c>, the entry moves.</summary>
+    /// <summary>The current date of the entry. If it differs from <c>day</c>, the entry moves.</summary>
     public string? Replaces { get; init; }
 }
 

@@ -7,15 +7,17 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <param name="NowOff">the days that are working days until the year is confirmed</param>
-/// <param name="NowWorked">the days that are off until the year is confirmed</param>
+/// <param name="NowOff">the working days that the confirmation turns into days off</param>
+/// <param name="NowWorked">the days off that the confirmation turns into working days</param>
 public sealed record CalendarYearPreview(
     IReadOnlyList<DateOnly> NowOff,
     IReadOnlyList<DateOnly> NowWorked,
     CalendarPreview Moves
 );
 
-/// <summary>Confirms the days off of a whole year from its official notice. Only an administrator of the province may.</summary>
+/// <summary>
+/// Confirms the days off of a whole year from its official notice. Only an administrator of the province may do this.
+/// </summary>
 [Singleton]
 public sealed class CalendarYears(
     CalendarStore store,

@@ -10,7 +10,7 @@ public sealed class CaseRecounts(CaseRunner runner, Quarantine quarantine)
 {
     private const int MaxParallelism = 8;
 
-    /// <returns>the cases that have failed or are set aside</returns>
+    /// <returns>the cases that have failed or are quarantined</returns>
     internal Task<IReadOnlyList<CaseId>> RunAsync(
         IEnumerable<CaseId> cases,
         RecountDeadlines recount,

@@ -107,7 +107,7 @@ public sealed class OverrideCommands(
         );
     }
 
-    /// <summary>Reads what somebody wants to enter; nothing is written.</summary>
+    /// <summary>Validates a request and builds the entry from it. Nothing is written.</summary>
     /// <param name="key">null for a new item</param>
     internal Result<OverrideEntry> Read(
         Viewer viewer,
@@ -258,7 +258,8 @@ public sealed class OverrideCommands(
     }
 
     /// <summary>Stores all entries or none.</summary>
-    /// <param name="seen">the last entry about the first item that the writer has seen; null: do not check</param>
+    /// <param name="seen">the number of the first item's latest entry, as the user last saw it; null: do not
+    /// check</param>
     internal async Task<Refusal?> AddAsync(
         Viewer viewer,
         IReadOnlyList<OverrideEntry> entries,

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Rules;
 /// <param name="Id">its place in the file, from 0</param>
 /// <param name="Words">its content; null: the shipped content applies again</param>
 /// <param name="Known">the same entry exists here already</param>
-/// <param name="Replaces">what was entered here for the same day</param>
+/// <param name="Replaces">who entered the override that it replaces for the same day, and when</param>
 /// <param name="Fault">why it cannot be imported</param>
 public sealed record OverrideLineView(
     int Id,
@@ -111,7 +111,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         return refusal is null ? toImport.Length : refusal;
     }
 
-    /// <summary>Enters lines that have no fault, all of them or none.</summary>
+    /// <summary>Enters lines that have no error, all of them or none.</summary>
     internal Task<Refusal?> EnterAsync(
         Viewer viewer,
         ProposedOverride[] toImport,

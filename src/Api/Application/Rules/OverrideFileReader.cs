@@ -11,7 +11,7 @@ internal static class OverrideFileReader
     /// <summary>Each round resolves one more level of lines that need other lines.</summary>
     private const int MaxRounds = 10;
 
-    /// <summary>Null: the file cannot be read.</summary>
+    /// <summary>Returns null if the file cannot be read.</summary>
     /// <param name="isChosen">whether the line at this position will be entered, so that others may rely on it</param>
     /// <param name="draft">a template must fit this workflow, and not the published version of its procedure</param>
     public static ImmutableArray<ProposedOverride>? Read(
@@ -74,7 +74,7 @@ internal static class OverrideFileReader
         }
     }
 
-    /// <summary>The lines as the next entries of a layer.</summary>
+    /// <summary>Converts the lines to entries, numbered after the existing overrides.</summary>
     public static IEnumerable<OverrideEntry> EntriesOf(IEnumerable<ProposedOverride> lines, OverrideSet overrides) =>
         lines.Select(
             (line, index) =>

@@ -52,7 +52,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         ];
     }
 
-    /// <summary>The procedures by which a list may be filtered, by name.</summary>
+    /// <summary>Lists the procedures for the list's filter, sorted by name.</summary>
     public IReadOnlyList<(string Id, string Name)> Procedures(Language language) =>
         [
             .. referenceData
@@ -320,7 +320,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         return note is null ? null : RuleSources.Translate(language, note);
     }
 
-    /// <summary>An email as it comes with the program; null when there is none of that name.</summary>
+    /// <summary>Returns the shipped email template, or null if there is none with this key.</summary>
     public MailTemplate? ShippedMail(string key) => referenceData.Current.Shipped.Mails.GetValueOrDefault(key);
 }
 

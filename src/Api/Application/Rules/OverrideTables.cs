@@ -11,7 +11,7 @@ public sealed record OverrideTableView(
     IReadOnlyList<IReadOnlyList<string>> Rows
 );
 
-/// <summary>Shows the rows of an item in words, with the columns of its form.</summary>
+/// <summary>Shows the rows of an item as text, with the columns of its form.</summary>
 internal static class OverrideTables
 {
     public static IReadOnlyList<OverrideTableView> Build(

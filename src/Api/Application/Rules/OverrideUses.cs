@@ -15,7 +15,8 @@ public sealed record UsingProcedure(WorkflowGraph Drawing, ImmutableArray<UsedAt
 }
 
 /// <summary>
-/// Finds where procedures use an item that an office may override. It covers the procedures in force and those that wait for an order. The
+/// Finds where procedures use an item that an office may override. It covers the procedures in force and those that are
+/// switched off until an order is entered. The
 /// result is cached until a procedure or an override changes.
 /// </summary>
 [Singleton]

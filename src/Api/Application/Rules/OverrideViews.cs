@@ -34,7 +34,7 @@ public sealed record OverrideItemView(
     public string? ReplacedBy { get; init; }
 }
 
-/// <summary>A procedure that uses it, and how many of its cases run.</summary>
+/// <summary>A procedure that uses the item, and how many of its cases are running.</summary>
 public sealed record OverrideUseView(
     string Procedure,
     string Name,
@@ -70,15 +70,18 @@ public sealed record OverrideEntryView(
     DateTimeOffset At
 )
 {
-    /// <summary>How it differs from what it replaced, where its words may not show that.</summary>
+    /// <summary>
+    /// How the entry differs from the content that it replaced. Only for long texts, whose summary may not show the
+    /// difference.
+    /// </summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public IReadOnlyList<string> Changes { get; init; } = [];
 }
 
 /// <param name="Stretches">its periods, the latest first</param>
-/// <param name="Tables">the rows that it holds today</param>
+/// <param name="Tables">its rows as they apply today</param>
 /// <param name="HasShipped">the item has shipped content</param>
-/// <param name="Entries">everything that was entered, also what was replaced, the latest first</param>
+/// <param name="Entries">all entries, including replaced ones, the latest first</param>
 public sealed record OverrideDetailView(
     OverrideItemView Item,
     IReadOnlyList<OverridePeriodView> Stretches,
@@ -96,7 +99,7 @@ public sealed record BasisRequest(string? Type, string? Issuer, string? Number, 
 /// <param name="Open">it also replaces the periods that begin later</param>
 /// <param name="Shipped">return to the shipped content; nothing is typed</param>
 /// <param name="Typed">the fields of its form</param>
-/// <param name="Seen">the number of the item's last entry that the writer has seen; null: do not check</param>
+/// <param name="Seen">the number of the item's last entry that you have seen; null: do not check</param>
 public sealed record OverrideRequest(
     string? From,
     string? To,
@@ -115,7 +118,7 @@ public sealed record OverrideRequest(
 /// <param name="Next">what begins after it</param>
 /// <param name="Running">open cases of the procedures that use it</param>
 /// <param name="There">how many of them are at a step that uses it</param>
-/// <param name="Moves">deadlines that get another day</param>
+/// <param name="Moves">deadlines whose due date changes</param>
 /// <param name="Problems">the new problems that the checks would find in these procedures</param>
 public sealed record OverridePreview(
     string? Before,

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Operation.SetAside;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>Starts recounts as soon as a change is entered, and those that an earlier run of the host left undone.</summary>
+/// <summary>Starts a recount as soon as a change is entered. At startup, it resumes unfinished recounts.</summary>
 [Singleton]
 public sealed class RecountService(Recounts recounts, Quarantine quarantine, ILogger<RecountService> log)
     : RepeatedWork("Recalculating deadlines", Timeout.InfiniteTimeSpan, log)

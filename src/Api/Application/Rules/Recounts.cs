@@ -52,7 +52,7 @@ public sealed class Recounts(
         try
         {
             var round = new Round(cancel);
-            // first, because any other recount would apply the new rules under its own reason
+            // This comes first, because any other recount would apply the new rules under its own reason
             await ApplyShippedRulesAsync(round);
             var changes = await calendars.RunningAsync(cancel);
             foreach (var change in changes)
@@ -81,7 +81,7 @@ public sealed class Recounts(
             .Select(rule => rule.Id)
             .ToHashSet();
         var moves = await ruleMoves.MovesAsync(current, durations, DateOnly.MinValue, clock.Today, round.Cancel);
-        // a deadline that keeps its length has moved with the calendar, which is recounted later
+        // If a deadline moved but kept its length, the calendar moved it. Those are recounted later.
         var cases = moves.Where(move => move.HasNewLength).Select(move => move.Case);
         if (await RecountAllAsync(cases, Because(NewRulesReason) with { IsCorrection = true }, round))
             await settings.SetAsync(CountedEditionSetting, edition, round.Cancel);
@@ -110,7 +110,7 @@ public sealed class Recounts(
                 await calendars.ProgressAsync(change.Id, visibleRemaining.Count, done: false, round.Cancel);
             }
         }
-        // the deadlines that stay must no longer say "provisional"
+        // Also recount the deadlines that do not move, so that they no longer say "provisional".
         if (change.MayCoverYear)
         {
             var casesInYear = await calendars.CountingInAsync(change.Day.Year, round.Cancel);
@@ -163,7 +163,7 @@ public sealed class Recounts(
         var running = await calendars.RunningAsync(round.Cancel);
         if (running.ExceptBy(applied.Select(change => change.Id), change => change.Id).Any())
             return false;
-        // a case that has just failed would otherwise get this reason instead of that of its change
+        // Skip the cases that have just failed. They must be retried with the reason of their own change.
         var cases = moves.Select(move => move.Case).Except(round.Failed);
         if (!await RecountAllAsync(cases, Because(NewFilesReason), round) || round.Failed.Count > 0)
             return false;

@@ -64,7 +64,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         ];
     }
 
-    /// <summary>Returns the text that has replaced the basis of a rule's value of today, or null.</summary>
+    /// <summary>Returns the text that has replaced the legal basis of the rule's current value, or null.</summary>
     public string? ReplacementOf(string rule)
     {
         var current = referenceData.Current;

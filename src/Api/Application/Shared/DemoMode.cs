@@ -3,9 +3,12 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Application.Shared;
 
-/// <summary>Whether this is a demo: a movable clock, examples in forms, accounts whose password everybody knows. Never at a public address.</summary>
+/// <summary>
+/// Whether this is a demo: a movable clock, examples in forms, accounts whose password everybody knows. A demo cannot
+/// run at a public address.
+/// </summary>
 /// <param name="Full">the whole province, not one commune</param>
-/// <param name="LivedIn">it begins with the cases of some months</param>
+/// <param name="LivedIn">the demo starts with several months of existing cases</param>
 public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
 {
     /// <summary>The default start time of a demo.</summary>
@@ -17,7 +20,7 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
     /// <summary>Whether files and emails carry the <see cref="FictionNote"/>.</summary>
     public bool MarksFiction { get; private init; }
 
-    /// <summary>Reads "Demo:Enabled". Throws a one-sentence fault for settings that are not allowed together.</summary>
+    /// <summary>Reads "Demo:Enabled". Throws if settings are not allowed together.</summary>
     public static DemoMode Read(IConfiguration configuration)
     {
         var on = configuration.GetValue("Demo:Enabled", false);

@@ -3,10 +3,13 @@ namespace Procedures.Api.Application.Shared;
 /// <summary>Moves the case clock of a demo forward and runs, in order and at once, everything that fell due on the way.</summary>
 public interface IClockAdvance
 {
-    /// <summary>Refuses an instant before the clock's own.</summary>
+    /// <summary>Refuses an instant before the clock's current time.</summary>
     Task<ClockRun> MoveToAsync(Instant to, CancellationToken cancel = default);
 
-    /// <summary>Whether the clock is being moved. Everything then runs on its own day, and nothing else acts on the clock's time.</summary>
+    /// <summary>
+    /// Whether the clock is being moved. The move runs each piece of work on its due day, so other background work must
+    /// wait.
+    /// </summary>
     bool IsMoving { get; }
 }
 

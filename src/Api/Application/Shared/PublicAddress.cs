@@ -12,7 +12,9 @@ public static class PublicAddress
             + "On the server, run “sudo procedures set-address https://NAME”."
     );
 
-    /// <summary>Null unless a link can lead there: it must use HTTPS, or be on this machine.</summary>
+    /// <summary>
+    /// Returns the configured address if it uses HTTPS or is on this machine. Otherwise returns null.
+    /// </summary>
     public static Uri? Read(IConfiguration configuration) =>
         Uri.TryCreate(configuration[Setting], UriKind.Absolute, out var address) && IsProtected(address)
             ? address

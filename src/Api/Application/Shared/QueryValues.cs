@@ -7,7 +7,8 @@ namespace Procedures.Api.Application.Shared;
 
 /// <summary>
 /// Checks the parameters of lists, figures and exports. A missing or empty one is null, and may get a default.
-/// A wrong one throws <see cref="RefusedQueryException"/>, because a default would answer another question.
+/// A wrong one throws <see cref="RefusedQueryException"/>, because a default would return data that the caller did not
+/// ask for.
 /// </summary>
 public static class QueryValues
 {
@@ -48,7 +49,9 @@ public static class QueryValues
         return new OrganisationId(number);
     }
 
-    /// <summary>Only administrators know of a procedure that awaits its order, so it is refused like an unknown one.</summary>
+    /// <summary>
+    /// Only administrators may see a procedure that is switched off, so by default it is refused like an unknown one.
+    /// </summary>
     public static string? Procedure(string? id, DefinitionCatalogue definitions, bool evenIfOff = false)
     {
         if (string.IsNullOrEmpty(id))

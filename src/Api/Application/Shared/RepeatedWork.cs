@@ -3,10 +3,11 @@ using System.Threading.Channels;
 namespace Procedures.Api.Application.Shared;
 
 /// <summary>
-/// Background work that runs in rounds: after each pause, and at once when it is woken. What waits for it is stored in the database, so a
+/// Background work that runs in rounds: after each pause, and at once when it is woken. Its pending work is stored in
+/// the database, so a
 /// round that fails is logged and tried again, a little later each time.
 /// </summary>
-/// <param name="name">begins a sentence of the log: "Recounting deadlines"</param>
+/// <param name="name">the name of the work in log messages: "Recounting deadlines"</param>
 /// <param name="pause">between two rounds; <see cref="Timeout.InfiniteTimeSpan"/> if only <see cref="Wake"/> begins one</param>
 public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : BackgroundWork
 {

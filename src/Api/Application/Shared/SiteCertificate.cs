@@ -10,7 +10,7 @@ public sealed class SiteCertificate
     public const string FileSetting = "Https:Certificate";
     public const string KeySetting = "Https:Key";
 
-    /// <summary>A certificate is replaced this long before its end.</summary>
+    /// <summary>A certificate is replaced this long before it expires.</summary>
     public static readonly TimeSpan RenewalTime = TimeSpan.FromDays(30);
 
     public SiteCertificate(IConfiguration configuration)
@@ -38,7 +38,9 @@ public sealed class SiteCertificate
         }
     }
 
-    /// <summary>Null if a proxy serves HTTPS, or nobody does.</summary>
+    /// <summary>
+    /// The site's certificate with its private key. Null if a proxy serves HTTPS, or if HTTPS is not used.
+    /// </summary>
     public X509Certificate2? Own { get; }
 
     public X509Certificate2Collection Chain { get; } = [];

@@ -13,7 +13,9 @@ public abstract class WebhookTarget
     public string? Url { get; set; }
     public string? Secret { get; set; }
 
-    /// <summary>The earlier secret, while the receiver changes to the new one. Messages then bear both signatures.</summary>
+    /// <summary>
+    /// The earlier secret, while the receiver changes to the new one. Messages then have both signatures.
+    /// </summary>
     public string? OldSecret { get; set; }
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 

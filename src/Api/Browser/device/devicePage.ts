@@ -43,7 +43,7 @@ function downloadAgain(): Promise<void> {
 
 function invitation(): HTMLElement[] {
   if (isInAppBrowser) {
-    // even with a service worker, a chat app cannot open its link without a signal
+    // even with a service worker, a chat app cannot open its link while offline
     const limit = translate('Ở đây không làm việc được khi mất mạng.', 'This browser cannot work offline.');
     return [element('p', { className: 'note soon' }, `${limit} ${realBrowserAdvice()}`)];
   }

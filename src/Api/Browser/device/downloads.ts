@@ -22,7 +22,7 @@ export function helpWithDownloads(): void {
       void download(address, fields);
     });
   } else if (isInAppBrowser) {
-    // nothing tells whether the app can do it, so it may still try
+    // We cannot detect whether the app can download or print, so show the advice but still let it try.
     onDownload(adviseRealBrowser);
     for (const print of document.querySelectorAll('[data-print]')) print.addEventListener('click', adviseRealBrowser);
   }
@@ -49,13 +49,13 @@ function adviseRealBrowser(): void {
   show(`${question} ${realBrowserAdvice()} `, close);
 }
 
-/** Hands over a file that is on the device. */
+/** Saves or shares a file that is on the device. */
 export async function saveFile(file: File): Promise<void> {
   if (usesShareSheet()) await share(file);
   else saveNatively(file);
 }
 
-/** Hands over a file that is on the server. */
+/** Saves or shares a file that is on the server. */
 export async function saveFrom(href: string, name: string): Promise<void> {
   if (usesShareSheet()) await download(href);
   else clickDownload(href, name);

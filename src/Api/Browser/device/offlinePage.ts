@@ -31,7 +31,7 @@ export function updateDates(form: HTMLFormElement, isUntouched: boolean): void {
     button.dataset['day'] = moved.get(day) ?? day;
   }
 
-  // the form names its field for the date of the event, beside its permission to be stored
+  // The element that permits storing the form also has the name of the event date's field.
   const dateField = form.querySelector<HTMLElement>('[data-permit]')?.dataset['eventDate'];
   for (const box of form.querySelectorAll<HTMLInputElement>(`input[name$=".${dateField}"]`)) {
     if (isUntouched && box.value === formatDate(copiedOn)) box.value = formatDate(now);

@@ -1,4 +1,4 @@
-// The buttons of a text for a chat. See ShareMessage.razor.
+// The buttons that copy a text or share it to a chat app. See ShareMessage.razor.
 import { translate } from '../page';
 import { copyTextOf } from './clipboard';
 

@@ -28,7 +28,7 @@ export class Attachments {
     watchOutbox(() => this.show());
   }
 
-  /** Adds the lines of the files that an earlier visit has chosen. */
+  /** Adds a line for each file that the user chose on an earlier visit. */
   restore(entries: Entry[]): void {
     for (const input of this.form.querySelectorAll<HTMLInputElement>(`[name^="${UPLOAD}"]`)) {
       const shown = fieldsOf(this.form).filter((field) => field.name === fieldOf(input));
@@ -40,7 +40,7 @@ export class Attachments {
     }
   }
 
-  /** Prepares the form for the browser's own sending. */
+  /** Replaces local file ids with the server's ids, before a native submit. */
   useServerIds(): void {
     for (const field of fieldsOf(this.form).filter((field) => isFileId(field.value)))
       field.value = find<FileItem>(field.value)?.fileId ?? '';
@@ -90,10 +90,10 @@ export class Attachments {
       name: file.name,
       scanAddress,
     };
-    // the server refuses an unreadable file as an empty one, and so its author is notified
+    // An unreadable file is sent as an empty one. The server refuses it, so the user sees an error.
     const content = await new Response(await shrink(file)).arrayBuffer().catch(() => new ArrayBuffer(0));
     if (!scanAddress) {
-      // the form names the file first, so a file that is lost in between is reported as missing
+      // Add the file to the form before storing it. If it is lost in between, it is reported as missing.
       this.addLine(input, item.id, file.name);
       this.form.dispatchEvent(new Event('input'));
     }

@@ -45,7 +45,7 @@ export class DraftForm {
     this.ready = loading.then(() => this.restore()).then(() => watchOutbox(() => this.syncWithItem()));
     this.writing = this.ready;
 
-    // the browser's own memory of fields would overwrite the draft
+    // values that the browser restores automatically would overwrite the draft
     form.autocomplete = 'off';
     form.addEventListener('input', () => this.onInput());
     form.addEventListener('change', () => void this.writing.then(() => needsOpenPage() && sendIfIdle(work)));
@@ -101,7 +101,7 @@ export class DraftForm {
     };
   }
 
-  /** Takes over what an earlier visit has left, if that is newer than this page. */
+  /** Restores the content from an earlier visit, if it is newer than this page. */
   private async restore(): Promise<void> {
     if (this.isOutdated() && !this.hasUnwrittenInput) return this.leave(location.pathname + location.search);
     const copyTime = copiedAt(location.pathname);
@@ -124,7 +124,7 @@ export class DraftForm {
     if (isCopy) updateDates(this.form, !earlier && this.draftVersion === '0');
   }
 
-  /** A later draft reached the server while this page was on its way, as when somebody reloads right after typing. */
+  /** A later draft reached the server while this page was loading, as when somebody reloads right after typing. */
   private isOutdated(): boolean {
     const now = Date.now();
     const requestedAt = now - performance.now();
@@ -242,7 +242,7 @@ export class DraftForm {
     this.allowClicksAfterDelay();
   }
 
-  /** The author sees the answer now, so no later page need tell of it, even if the next one is left at once. */
+  /** Opens the result. Clears `isDelayed` so that no later page reports it, even if the user leaves at once. */
   private async showAnswer(address: string): Promise<void> {
     this.isLeaving = true;
     await update<FormItem>(this.id, (item) => (item.state === 'arrived' ? { ...item, isDelayed: false } : item));
@@ -255,19 +255,19 @@ export class DraftForm {
     this.allowClicksAfterDelay();
   }
 
-  /** The next page may never come, or its user may stop it. */
+  /** The next page may fail to load, or the user may stop it. */
   private allowClicksAfterDelay(): void {
     setTimeout(() => (this.isLeaving = false), 10_000);
   }
 
-  /** Follows the item, whichever window has sent it. */
+  /** Updates the page from its outbox item, which another window may have sent. */
   private syncWithItem(): void {
     const { item, clicked } = this;
     if (this.isLeaving) return;
     if (item && clicked && item.state !== 'waiting') {
       this.clicked = undefined;
       if (item.next) return void this.showAnswer(item.next);
-      // the server answers this form with a page, which only the browser's own sending can show
+      // the server answers this form with a page, which only a native submit can show
       if (!item.reason && clicked !== 'earlier') return void this.handToBrowser(clicked);
       if (!item.reason) return this.leave(location.pathname);
     }

@@ -67,7 +67,7 @@ function setField(field: Field, values: string[]): boolean {
   return true;
 }
 
-/** Puts values back as if somebody typed them, so that sums follow and short lists grow. */
+/** Puts values back as if somebody typed them, so that scripts update sums and add rows to lists. */
 export function fill(form: HTMLFormElement, entries: Entry[]): void {
   const typed = byName(entries);
   const { isPrivate } = permitOf(form);
@@ -84,7 +84,7 @@ export function fill(form: HTMLFormElement, entries: Entry[]): void {
   for (const field of fields) if (!isPrivate(field.name)) setField(field, typed.get(field.name) ?? []);
 }
 
-/** Keeps the values for which this page has no field in hidden ones. Returns whether there are any. */
+/** Adds hidden fields for the values that have no field on this page. Returns whether there are any. */
 export function addHiddenFields(form: HTMLFormElement, entries: Entry[]): boolean {
   const names = new Set(fieldsOf(form).map((field) => field.name));
   const others = entries.filter(([name, value]) => !names.has(name) && value !== '');
@@ -92,7 +92,7 @@ export function addHiddenFields(form: HTMLFormElement, entries: Entry[]): boolea
   return others.length > 0;
 }
 
-/** On the copy of a sheet, such a button carries what the server would put into the empty fields. */
+/** On the offline copy of a sheet, a `data-answers` button holds the server's defaults for the empty fields. */
 export function offerDefaultAnswers(form: HTMLFormElement): void {
   for (const button of form.querySelectorAll<HTMLElement>('[data-answers]')) {
     button.addEventListener('click', (event) => {

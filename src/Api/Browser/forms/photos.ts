@@ -4,7 +4,7 @@ import { element } from '../page';
 const LONGEST_SIDE = 2000;
 const JPEG_QUALITY = 0.8;
 
-/** Returns the file itself if it is no photo, is small already, or cannot be read by this browser. */
+/** Returns the file itself if it is not a photo, is small already, or cannot be read by this browser. */
 export async function shrink(file: File): Promise<File> {
   // Chrome 80 would draw an upright photo on its side
   if (file.type !== 'image/jpeg' || !CSS.supports('image-orientation', 'from-image')) return file;

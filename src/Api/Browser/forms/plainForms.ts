@@ -95,7 +95,7 @@ function keepInTab(form: HTMLFormElement): void {
   });
   form.addEventListener('submit', (event) => {
     submitted = !event.defaultPrevented;
-    // the page may be gone before the cipher answers
+    // store the flag now, because the page may unload before the encryption finishes
     store(read(key));
     void save();
   });

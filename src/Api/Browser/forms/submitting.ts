@@ -21,7 +21,7 @@ export function onSubmit(form: HTMLFormElement, handle: (event: Event, clicked: 
   });
 }
 
-/** Comes last, when no other handler has held the form back, and the browser is about to send it. */
+/** The handler runs last, and only if no other handler has prevented the browser from sending the form. */
 export function onNativeSubmit(
   handle: (event: Event, form: HTMLFormElement, clicked: HTMLButtonElement) => void,
 ): void {
@@ -35,7 +35,7 @@ export function onNativeSubmit(
 export function submitNatively(form: HTMLFormElement, clicked: HTMLButtonElement): void {
   // a form cannot be sent again while its first submit event is still running
   setTimeout(() => {
-    // the clicked button may have left the page since
+    // the clicked button may have been removed from the page meanwhile
     const clone = form.appendChild(clicked.cloneNode() as HTMLButtonElement);
     released = form;
     clone.click();

@@ -1,7 +1,7 @@
 // Keeps the total under a table up to date while its numbers are typed.
 import { numberIn } from './numbers';
 
-/** Not a number if the host would refuse the text. The total then stays empty. */
+/** Returns NaN if the server would refuse the text. The total then stays empty. */
 const amountIn = (cell: HTMLInputElement, isWhole: boolean): number =>
   cell.value.trim() === '' ? 0 : (numberIn(cell, isWhole) ?? NaN);
 

@@ -99,7 +99,7 @@ export const isUnsent = (item: Item): boolean => item.state === 'waiting' || ite
 /** The user must still confirm it on the review page. */
 export const awaitsCheck = (item: FormItem): boolean => item.next?.startsWith(`${item.work}/check`) === true;
 
-/** The rows of a sheet that somebody else had done when it arrived. */
+/** The rows of a sheet that somebody else had already completed when this item reached the server. */
 export const missedRowsOf = (item: FormItem): string[] | undefined =>
   /[?&]missed=([^&#]+)/.exec(item.next ?? '')?.[1]?.split('.');
 
@@ -124,7 +124,8 @@ export function afterDraft(item: FormItem, sent: FormRequest, answer: DraftAnswe
     const needsPrivate = item.needsPrivate && !(hadPrivate && isLatest);
     return { ...answered, draft: answer.version, status: answer.status, savedRevision: sent.revision, needsPrivate };
   }
-  // A draft has lower limits than its form, and somebody who waits for a press gets the page with the errors.
+  // Submit even if the draft was refused. A draft has lower limits than its form, and a submission returns the page
+  // with the errors.
   const mayStillPress = item.press && !(answer.isConflict && item.isDelayed);
   if (mayStillPress) return { ...answered, savedRevision: item.revision };
   if (!isLatest && !answer.isConflict) return answered;
@@ -145,7 +146,7 @@ export function asDraft(item: FormItem): FormItem {
   return { ...item, state: isDelayed ? 'unfinished' : 'saved', isDelayed, press: undefined };
 }
 
-/** The author has chosen this content over the server's draft. It is saved, and sent only after another press. */
+/** The author has chosen this content over the server's draft. It is saved, but the user must submit it again. */
 export const rebased = (item: FormItem, draft: string): FormItem => ({
   ...item,
   draft,

@@ -1,4 +1,4 @@
-// Shows at the top of every page what is unsent, and what has become of work that had to wait.
+// Shows at the top of every page what is unsent, and the result of work that was sent late.
 import { saveFile, saveFrom } from '../device/downloads';
 import { storageWarning } from '../device/persistence';
 import { button, element, formatTime, main, person, render, translate, signInAddress, work } from '../page';
@@ -6,7 +6,7 @@ import { awaitsCheck, fileIdsOf, isUnsent, type FileItem, type FormItem, type It
 import { contentOf, lockedItems, notify, ownForms, ownItems, remove, update, watchOutbox } from './outbox';
 import { obstacleOf, send } from './sender';
 
-/** A draft that goes out at once should not flash up on the next page. */
+/** A waiting item is listed only after this time, so that a draft that is sent at once does not flash on screen. */
 const QUIET_MILLISECONDS = 3000;
 
 export function showOutbox(): void {

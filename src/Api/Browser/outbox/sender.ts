@@ -66,7 +66,7 @@ export function keepSending(): void {
 async function attempt(work: string): Promise<void> {
   const waiting = <T extends Item>(items: T[]): T[] => items.filter((item) => item.work === work && isWaiting(item));
   let obstacle: Obstacle | undefined;
-  // text is small, so it goes before the files; a press waits for them
+  // Drafts are small, so they go before the files. A submission waits for the files.
   for (const form of waiting(ownForms())) obstacle ??= await sendForm(form.id);
   for (const file of waiting(ownFiles())) obstacle ??= await sendFile(file);
   for (const form of waiting(ownForms()).filter((form) => form.press ?? fileIdsOf(form).length > 0))
@@ -122,7 +122,7 @@ async function sendRequest(item: FormItem, request: FormRequest): Promise<Obstac
   obstacles.delete(item.work);
   await outdateOthers(item, answer);
   await update<FormItem>(item.id, (current) => {
-    // another window has had the answer first
+    // another window has already handled the response
     if (current.request?.key !== request.key) return current;
     const answered =
       'result' in answer ? afterPress(current, answer) : afterDraft(current, request, answer, withheld !== undefined);
@@ -131,7 +131,7 @@ async function sendRequest(item: FormItem, request: FormRequest): Promise<Obstac
   return undefined;
 }
 
-/** What earlier visits have left of the same work is no longer current, unless it is unsent. */
+/** Removes or updates the items that earlier visits left for the same step or sheet. Unsent items stay. */
 async function outdateOthers(item: FormItem, answer: DraftAnswer | PressAnswer): Promise<void> {
   const others = ownForms().filter((other) => other.work === item.work && other.id !== item.id && !isUnsent(other));
   const ofPage = others.filter((other) => other.page === item.page && other.state === 'unfinished');

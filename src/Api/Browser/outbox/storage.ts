@@ -49,7 +49,8 @@ export const readItems = (): Promise<{ own: Item[]; locked: LockedItem[] } | und
   });
 
 /**
- * A transaction ends while a script waits for the cipher. So this reads, encrypts, and begins again if another window was first.
+ * An IndexedDB transaction cannot stay open during encryption. So this reads and encrypts the item, and retries if
+ * another window has changed it meanwhile.
  * @param initial the item to change if none of this id is stored
  */
 export const changeItem = <T extends Item>(

@@ -4,7 +4,7 @@ import { isCopy, work } from '../page';
 import { awaitsCheck, fileIdsOf, isUnsent, missedRowsOf, type FormItem } from './items';
 import { dropContent, ownFiles, ownForms, remove, update } from './outbox';
 
-/** For this long, a window that is still open may ask what has become of its item. */
+/** A sent item is kept this long, because a window that is still open may need its result. */
 const RETENTION_MILLISECONDS = 24 * 3600 * 1000;
 
 const isOld = (item: { changedAt: number }): boolean => Date.now() - item.changedAt > RETENTION_MILLISECONDS;

@@ -9,7 +9,7 @@ const NEXT_WAIT_MILLISECONDS = 2000;
 
 const SIGN_IN_PAGE = '/sign-in';
 
-/** The way to and from the identity provider. Safari 14 drops the cookies of such a request if a worker answers it. */
+/** Redirects to and from the identity provider. Safari 14 drops their cookies if a worker answers them. */
 const PROVIDER_PAGES = /^\/(sign-in\/|signed-out$)/;
 
 /** People begin here. Other pages without a copy may be slow for a good reason, and get all the time they need. */
@@ -21,7 +21,7 @@ let wait = FIRST_WAIT_MILLISECONDS;
 
 const cached = (path: string): Promise<Response | undefined> => caches.match(path, { cacheName: CACHE });
 
-/** A weak signal may stop in the middle of a page. */
+/** Waits for the whole body, because a weak connection may fail in the middle of a page. */
 async function fetchWhole(request: Request): Promise<Response> {
   const response = await fetch(request);
   if (SERVER_DOWN.includes(response.status)) throw new Error('The server is down.');
@@ -30,7 +30,7 @@ async function fetchWhole(request: Request): Promise<Response> {
   return response;
 }
 
-/** On a slow link, these pages would otherwise never open: signing in, and leaving the list of copies. */
+/** Signing in and leaving the list of copies get no timeout, or they would never finish on a slow connection. */
 function needsPatience({ url, referrer }: Request): boolean {
   if (new URL(url).pathname === SIGN_IN_PAGE) return true;
   return referrer !== '' && [SIGN_IN_PAGE, DEVICE_PAGE].includes(new URL(referrer, url).pathname);

@@ -65,7 +65,8 @@ internal static class AccessRegistration
                 options.Cookie.HttpOnly = true;
                 options.Cookie.SameSite = SameSiteMode.Lax;
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
-                // The session on the server decides when a cookie ends. Only that of an own device moves with each visit.
+                // The session on the server decides when a cookie expires. Only a persistent cookie, on a personal
+                // device, is renewed by later visits.
                 options.SlidingExpiration = true;
                 options.Events.OnCheckSlidingExpiration = context =>
                 {
@@ -153,7 +154,7 @@ internal static class AccessRegistration
         if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured)
             return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));
         var settings = provider.GetRequiredService<SettingStore>();
-        // asked for once, when the first token is issued or checked; there is no caller to await
+        // This blocks, because a service factory cannot await. It runs once, when the first token is issued or checked.
         var key = Task.Run(() => settings.GetOrAddKeyAsync(SignInKeys.TokenKeySetting)).GetAwaiter().GetResult();
         return new AccessTokenKey(key);
     }

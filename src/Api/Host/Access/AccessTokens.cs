@@ -60,7 +60,7 @@ public sealed class AccessTokens
 
     private DateTime Now => _clock.GetUtcNow().UtcDateTime;
 
-    /// <param name="account">The account's lasting id, not its user name.</param>
+    /// <param name="account">The account's permanent id, not its user name.</param>
     /// <param name="session">the token ends with this session</param>
     /// <param name="stamp">the account's stamp; the token becomes invalid when the stamp changes</param>
     /// <param name="oneTime">true after a sign-in with a one-time password, which only allows choosing a new password</param>

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 
 namespace Procedures.Api.Host.Access;
 
-/// <summary>Takes "Authorization: Bearer …" with a token of <see cref="AccessTokens"/> (RFC 6750).</summary>
+/// <summary>Authenticates "Authorization: Bearer …" with a token of <see cref="AccessTokens"/> (RFC 6750).</summary>
 internal sealed class BearerHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory logger,

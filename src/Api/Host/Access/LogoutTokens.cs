@@ -16,7 +16,7 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
 
     private readonly JsonWebTokenHandler handler = new();
 
-    /// <returns>the logout, or else a fault that repeats nothing of the token</returns>
+    /// <returns>the logout, or else an error message that quotes nothing from the token</returns>
     public async Task<(ProviderLogout? Logout, string? Fault)> ValidateAsync(string text)
     {
         // signature, algorithm, issuer, audience and expiry follow the rules of an id_token

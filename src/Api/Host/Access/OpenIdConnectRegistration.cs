@@ -41,7 +41,7 @@ internal static class OpenIdConnectRegistration
         var secret = Required(configuration, "ClientSecret");
         builder.Services.AddScoped<ProviderSignInEvents>();
         builder.Services.AddSingleton<LogoutTokens>();
-        // The package would log the provider's own words, which may name a person. Our events class logs each failure.
+        // The package would log the provider's error text, which may name a person. Our events class logs each failure.
         builder.Services.AddLogging(logging => logging.AddFilter(typeof(OpenIdConnectHandler).FullName, LogLevel.None));
         return builder
             .AddCookie(ProviderSignIn.Linking, options =>

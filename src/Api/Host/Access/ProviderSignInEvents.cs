@@ -26,7 +26,7 @@ internal sealed class ProviderSignInEvents(
     ILogger<ProviderSignInEvents> log
 ) : OpenIdConnectEvents
 {
-    /// <summary>RFC 9207: an answer from another provider (mix-up) is refused before its code is spent.</summary>
+    /// <summary>RFC 9207: an answer from another provider (mix-up) is refused before its code is redeemed.</summary>
     public override async Task MessageReceived(MessageReceivedContext context)
     {
         var provider = await ProviderAsync(context);

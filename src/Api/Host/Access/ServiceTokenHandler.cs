@@ -6,7 +6,9 @@ using Procedures.Api.Application.Operation.Systems;
 
 namespace Procedures.Api.Host.Access;
 
-/// <summary>Takes the bearer token of a service account, and leaves the account in the request's features.</summary>
+/// <summary>
+/// Authenticates the bearer token of a service account, and stores the account in the request's features.
+/// </summary>
 internal sealed class ServiceTokenHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory logger,

@@ -21,7 +21,10 @@ internal sealed class TokenSessions(Sessions sessions, AccessTokens tokens)
         return new(token, LifetimeSeconds);
     }
 
-    /// <summary>Gives the caller a new token after an act that has ended all sessions. It lasts no longer than the session that asked.</summary>
+    /// <summary>
+    /// Gives the caller a new token after an action that has ended all sessions. The token lasts no longer than the
+    /// caller's session.
+    /// </summary>
     public async Task<IssuedToken> ReissueAsync(Viewer viewer, Account account)
     {
         var session = viewer.Session!;

@@ -51,7 +51,10 @@ internal sealed record DemoAdmission(
     public bool WaitsAt(string step, CaseState @case) =>
         step == WaitingStep && (Detour is null || @case.Visits.ContainsKey(Detour.Step));
 
-    /// <summary>Checks whether a step leads to the step at which the case should wait. It is not done before that wait should begin.</summary>
+    /// <summary>
+    /// Checks whether a step leads to the step at which the case should wait. Officials delay such a step until that
+    /// wait should begin.
+    /// </summary>
     public bool LeadsToWaitingStep(string step, CaseState @case, Definition definition)
     {
         if (WaitingStep is null)
@@ -91,7 +94,8 @@ internal sealed record DemoAdmission(
     );
 
     /// <summary>
-    /// The first cell's cases first; every post from the cell to the commune has something to do, some of it overdue.
+    /// The main cell's cases come first. Every post from the cell to the commune has something to do, some of it
+    /// overdue.
     /// </summary>
     public static IReadOnlyList<DemoAdmission> All { get; } =
     [

@@ -35,7 +35,9 @@ internal static class DemoBallots
             GiveAllVotesTo(votes, grade);
     }
 
-    /// <summary>The cell's officers have the lowest ids. They win, and the last candidate gets the votes that they miss.</summary>
+    /// <summary>
+    /// The cell's officers have the lowest ids. They win, and the last candidate gets the votes that they do not get.
+    /// </summary>
     private static void Elect(JsonArray counts, int valid)
     {
         var candidates = counts.OrderBy(row => (int)row!["member"]!).ToArray();

@@ -2,7 +2,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>The details of the demo's members. A few dozen sets are made once and shared, so a province costs no more to make.</summary>
+/// <summary>
+/// The details of the demo's members. A few dozen sets are made once and shared, so a whole province is no slower to
+/// generate.
+/// </summary>
 internal static class DemoDetails
 {
     private const int Sets = 60;

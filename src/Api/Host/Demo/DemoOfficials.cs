@@ -68,11 +68,16 @@ internal sealed class DemoOfficials(
         await stories.PlayAsync(daysLeft, allCases, cancel);
     }
 
-    /// <summary>Plays the stories on the first morning too, because a hearing must be on the same date as its pending vote.</summary>
+    /// <summary>
+    /// Plays the scenarios on the first morning too, because a hearing must be on the same date as its pending vote.
+    /// </summary>
     public async Task BeginFirstDayAsync(CancellationToken cancel) =>
         await stories.PlayAsync(daysLeft: 0, await cases.AllIncludingClosedAsync(cancel), cancel);
 
-    /// <summary>Returns the running cases that belong to no story. Most are unchanged since the day before, and are not read again.</summary>
+    /// <summary>
+    /// Returns the running cases that belong to no scenario. Most are unchanged since the day before, and are not read
+    /// again.
+    /// </summary>
     private async Task<CaseState[]> RoutineCasesAsync(IEnumerable<KnownCase> allCases, CancellationToken cancel)
     {
         var running = allCases

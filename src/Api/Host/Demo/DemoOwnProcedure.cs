@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// A small procedure with amounts that the demo's office has drawn itself: support for a sick member. Its cases are
+/// A small procedure with amounts that the demo's office has designed itself: support for a sick member. Its cases are
 /// finished by the first day, and the province's secretary has their sums in the weekly brief.
 /// </summary>
 internal sealed class DemoOwnProcedure(

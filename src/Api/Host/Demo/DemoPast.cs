@@ -24,7 +24,7 @@ internal sealed class DemoPast(
     OutboxSender outbox
 )
 {
-    /// <summary>How many days before the demo's first the past begins.</summary>
+    /// <summary>How many days before the demo's first day the past begins.</summary>
     public const int Days = 80;
 
     public static readonly TimeSpan Morning = TimeSpan.FromHours(8);

@@ -10,7 +10,7 @@ internal static class DemoPeople
     /// <summary>One member in so many belongs to a minority.</summary>
     private const int MinorityOneIn = 6;
 
-    /// <summary>The first Kinh names are for applicants, so that no applicant is taken for a member.</summary>
+    /// <summary>The first Kinh names are for applicants, so that no applicant has the name of a member.</summary>
     private const int ApplicantNames = 100;
 
     /// <summary>The members whom visitors see first. Their names are chosen so that no two share a given name.</summary>

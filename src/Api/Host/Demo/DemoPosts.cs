@@ -123,7 +123,7 @@ internal sealed class DemoPosts
                 FillCell(cellsBelow[0]);
                 break;
             case OrganisationTypes.Province:
-                // Officers of the province are members of its agencies' cells, which lie below its second committee.
+                // Officers of the province are members of its agencies' cells, which are below its second committee.
                 FillCommittee(organisation, ProvincialPosts, cellsBelow, full: 45, standing: 15, permanent: 9);
                 break;
             case OrganisationTypes.DirectSuperior:

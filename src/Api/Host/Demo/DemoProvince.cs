@@ -117,7 +117,7 @@ internal sealed class DemoProvince
             }
         );
 
-    /// <summary>The register, person by person in the order of their ids, made while it is read.</summary>
+    /// <summary>The register, person by person in the order of their ids, generated lazily.</summary>
     public IEnumerable<MemberRow> Members() => tree.Cells.SelectMany(DemoPeople.Build);
 
     public OrganisationDirectory Directory(long version = 1) =>

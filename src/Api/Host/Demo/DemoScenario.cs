@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Whom the cases of a story are about.</summary>
+/// <summary>Whom the cases of a scenario are about.</summary>
 internal enum DemoSubject
 {
     Organisation,
@@ -34,7 +34,7 @@ internal sealed record DemoScenario(string Procedure, OrganisationId Organisatio
 
     public DemoSubject About { get; init; }
 
-    /// <summary>The day of its meeting or hearing. A negative one is still to come.</summary>
+    /// <summary>The day of its meeting or hearing. A negative value is after the demo's first day.</summary>
     public int? MeetingDaysAgo { get; init; }
 
     /// <summary>The step and its part at which it waits on the first day. Null: it goes as far as the days allow.</summary>

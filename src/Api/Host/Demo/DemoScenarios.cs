@@ -141,7 +141,9 @@ internal sealed class DemoScenarios(
         return answers;
     }
 
-    /// <summary>The number under which another case of the story has issued the list today; null if none has.</summary>
+    /// <summary>
+    /// The number under which another case of the scenario has issued the list today; null if none has.
+    /// </summary>
     private async Task<string?> NumberOfListAsync(DemoScenario story, string step)
     {
         var running = await cases.RunningAtAsync(story.Procedure, story.Organisation);

@@ -68,7 +68,8 @@ internal static class DemoSeeding
             if (demo.Full)
             {
                 await services.GetRequiredService<DemoMeetings>().HoldAsync(cancel);
-                // This past ran no morning round. The first call only schedules one, so the first day gets its emails.
+                // The full demo's past ran no morning emails. The job's first call only schedules a round, so call it
+                // once here for the first day to get its emails.
                 await services.GetRequiredService<MorningMails>().RunDueAsync(Instant.StartOf(clock.FirstDay), cancel);
             }
             else

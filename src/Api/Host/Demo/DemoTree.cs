@@ -203,7 +203,7 @@ internal sealed class DemoTree
         var grassrootsCells = times * GrassrootsCells - CountOf(OrganisationTypes.GrassrootsCell);
         for (var i = 0; i < direct; i++)
         {
-            var number = i + 3; // communes go on after the two of the small province, and three are the other offices of the province
+            var number = i + 3; // 1 and 2 are the small province's communes; three later numbers are provincial offices
             var parent = number is > Communes and < DirectCommittees
                 ? AddUnderProvince(
                     province,
@@ -265,7 +265,7 @@ internal sealed class DemoTree
         );
     }
 
-    // The members that are left, shared out by weight; the running sum makes the total exact.
+    // Distributes the remaining members by weight. The running sum makes the total exact.
     private void ShareOutMembers(int members)
     {
         long rest = members - memberCount,
@@ -304,7 +304,7 @@ internal sealed class DemoTree
             flags
         );
 
-    /// <summary>Too small for a standing committee: its full committee decides.</summary>
+    /// <summary>Adds a committee that is too small for a standing committee, so its full committee decides.</summary>
     private Organisation AddCommittee(
         Organisation parent,
         int number,
@@ -405,7 +405,7 @@ internal sealed class DemoTree
 
     private static int Share(int total, int i, int parts) => (i + 1) * total / parts - i * total / parts;
 
-    /// <summary>The same scattered number for the same input on every machine; never negative.</summary>
+    /// <summary>A deterministic hash that is the same on every machine and never negative.</summary>
     internal static int Hash(int value)
     {
         var x = unchecked((uint)value * 2_654_435_769u);

@@ -203,7 +203,7 @@ internal static class DefinitionEndpoints
         return TypedResults.Ok<object>(new { deleted = ids?.Length ?? 0 });
     }
 
-    /// <summary>The page of summaries: the latest of each procedure, or whatever versions are asked for.</summary>
+    /// <summary>Returns a page of summaries: the latest version of each procedure, or the requested versions.</summary>
     private static async Task<IResult> List(
         HttpContext http,
         DefinitionCommands commands,
@@ -411,7 +411,7 @@ internal static class DefinitionEndpoints
         }
         catch (JsonException)
         {
-            // answered below
+            // the refusal is returned below
         }
         return DefinitionRefusals.NotJson;
     }

@@ -5,7 +5,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>The step kinds as Elsa describes activities; computed once from <see cref="StepKinds.All"/>. Studio asks for them after every saving, so they carry an ETag.</summary>
+/// <summary>
+/// The step kinds as Elsa describes activities; computed once from <see cref="StepKinds.All"/>. Studio requests them
+/// after every save, so they have an ETag.
+/// </summary>
 internal static class Descriptors
 {
     public static byte[] Activities { get; } = Write();

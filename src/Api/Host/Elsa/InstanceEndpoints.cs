@@ -171,7 +171,7 @@ internal static class InstanceEndpoints
                         string.Equals(request.OrderDirection, "Ascending", StringComparison.OrdinalIgnoreCase)
                     )
                 );
-        // in a case with secret steps, the viewer may not be allowed to know of the last entry
+        // In a case with restricted steps, use the time of the last entry that the viewer may see.
         for (var index = 0; index < rows.Length; index++)
             if (
                 referenceData.Current.Definitions.Find(rows[index].DefinitionVersion) is { } definition

@@ -26,7 +26,7 @@ internal sealed record Execution(
 
 /// <summary>
 /// A case in Elsa's format, for the Studio page that watches it. It contains no names, forms or remarks, so an engineer sees where a case
-/// is but not whom it is about. Secret steps are already removed, as everywhere.
+/// is but not whom it is about. Restricted steps have already been removed from it.
 /// </summary>
 internal sealed class Instance
 {

@@ -37,7 +37,7 @@ internal sealed partial class StudioPackage
         version = manifest.RootElement.GetProperty("version").GetString()!;
     }
 
-    /// <summary>null: it was not installed.</summary>
+    /// <summary>Returns null if the package is not installed.</summary>
     public static StudioPackage? Find(IWebHostEnvironment host)
     {
         string[] folders =

@@ -67,7 +67,9 @@ internal static class StudioPage
 
     private static string Encoded(string text) => HtmlEncoder.Default.Encode(text);
 
-    /// <summary>In English, the editor has both names of a step under Studio's own labels.</summary>
+    /// <summary>
+    /// Tells English users of the editor which of Studio's fields hold a step's Vietnamese and English names.
+    /// </summary>
     private static string NamesHint(HttpContext http) =>
         http.Language() == Language.English
         && http.Request.Path.StartsWithSegments(Definitions, StringComparison.Ordinal, out var rest)

@@ -18,7 +18,7 @@ internal static class ApiDescription
         routes.MapReferencePage();
     }
 
-    /// <summary>Names an operation. Generated clients make a method of the id, so it never changes.</summary>
+    /// <summary>Names an operation. Generated clients use the id as a method name, so it must never change.</summary>
     public static RouteHandlerBuilder Describe(this RouteHandlerBuilder route, string operationId, string summary) =>
         route.WithName(operationId).WithSummary(summary);
 

@@ -2,7 +2,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>A repeated request writes nothing, and answers from the rows of the first one. These must be as durable as a commit.</summary>
+/// <summary>
+/// A repeated request writes nothing. Its response comes from the rows that the first request wrote, so those rows must
+/// be durable before it is sent.
+/// </summary>
 internal static class DurableResponses
 {
     /// <summary>Holds back the response to a write until the rows that it relies on are durable.</summary>

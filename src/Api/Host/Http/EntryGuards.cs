@@ -6,8 +6,9 @@ using Procedures.Api.Storage.Access;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// What a real office refuses before it reads any cookie, token or form. The answers are plain text, because a page would set a cookie.
-/// The health routes hold nothing private, and a load balancer calls them directly.
+/// Outside the demo, refuses remote requests without HTTPS, and all requests while sign-in is closed after a restore.
+/// It runs before any cookie, token or form is read. The responses are plain text, because a page would set a cookie.
+/// The health routes are exempt: they hold nothing private, and a load balancer calls them directly.
 /// </summary>
 internal static class EntryGuards
 {
@@ -37,7 +38,10 @@ internal static class EntryGuards
             $"The data has just been restored, so nobody can sign in yet. Tell the server operator.\n{RestoreWords.HowToOpenSignIn.En}"
         );
 
-    /// <summary>A proxy on this machine may forward no address. The site's name or the origin of a form then shows that the browser is elsewhere.</summary>
+    /// <summary>
+    /// A proxy on this machine might not forward the client's address. So the Host and Origin headers are checked too:
+    /// they show whether the browser is on another machine.
+    /// </summary>
     private static bool StaysOnThisMachine(HttpContext http)
     {
         var isLocalClient = http.Connection.RemoteIpAddress is not { } client || IPAddress.IsLoopback(client);
@@ -47,7 +51,10 @@ internal static class EntryGuards
             Uri.TryCreate(address, UriKind.Absolute, out var site) && !PublicAddress.IsProtected(site);
     }
 
-    /// <summary>It does not redirect: behind a proxy that omits the scheme, that would never end, and would tell nobody why.</summary>
+    /// <summary>
+    /// We show a message instead of redirecting. Behind a proxy that does not forward the scheme, a redirect would loop
+    /// forever, with no explanation.
+    /// </summary>
     private static Text UseHttps(IConfiguration configuration)
     {
         const string Vi = "Hệ thống chỉ nhận kết nối được mã hóa (HTTPS).";

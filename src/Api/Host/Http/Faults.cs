@@ -9,7 +9,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>An exception that nobody expected becomes a plain sentence without details; the log keeps the details and no form data.</summary>
+/// <summary>
+/// Turns an unexpected exception into a plain message without details. The log gets the details, but no form data.
+/// </summary>
 internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
 {
     public async ValueTask<bool> TryHandleAsync(HttpContext http, Exception exception, CancellationToken cancel)
@@ -24,7 +26,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
                 http.Request.Method,
                 (http.Features.Get<IExceptionHandlerFeature>()?.Endpoint as RouteEndpoint)?.RoutePattern.RawText
             );
-        // the request's own path is already that of the error page here
+        // Request.Path is already the error page's path here, so use the original path
         if (!ApiCalls.IsApi(http.Features.Get<IExceptionHandlerPathFeature>()?.Path ?? http.Request.Path))
             return false;
         await Problems.Create(refusal, http).ExecuteAsync(http);
@@ -70,7 +72,9 @@ public static class FaultRegistration
         return services.AddExceptionHandler<Faults>();
     }
 
-    /// <summary>Problems for the API; pages show <paramref name="errorPage"/>.</summary>
+    /// <summary>
+    /// After an error, API calls get a problem response, and pages show <paramref name="errorPage"/>.
+    /// </summary>
     public static WebApplication UseProblems(this WebApplication app, string errorPage)
     {
         app.UseExceptionHandler(

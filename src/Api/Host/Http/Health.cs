@@ -2,7 +2,10 @@ using Procedures.Api.Host.Operation;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>live: the process answers. ready: it can work; a proxy sends people elsewhere while it cannot.</summary>
+/// <summary>
+/// The health checks. "live" means that the process responds. "ready" means that it can serve requests. While it is not
+/// ready, a proxy sends requests elsewhere.
+/// </summary>
 internal static class Health
 {
     public static void MapHealth(this IEndpointRouteBuilder routes)

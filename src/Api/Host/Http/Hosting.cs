@@ -72,7 +72,8 @@ internal static class Hosting
     }
 
     /// <summary>
-    /// The host compresses only these large answers. They repeat no input, so their size gives nothing away (BREACH).
+    /// The host compresses only these large responses. They do not echo any input, so their size reveals no secret (the
+    /// BREACH attack).
     /// </summary>
     private static bool IsDesignerData(HttpContext context) =>
         HttpMethods.IsGet(context.Request.Method)
@@ -111,7 +112,10 @@ internal static class Hosting
         app.UseIdempotencyKeys();
     }
 
-    /// <summary>Replays every case and compares: the command "verify". The exit code says whether all agree.</summary>
+    /// <summary>
+    /// Runs the command "verify", which replays every case and compares the result with the stored data. Returns the
+    /// exit code: 0 if everything matches.
+    /// </summary>
     public static async Task<int> VerifyAsync(this IServiceProvider services, TextWriter log)
     {
         var report = await services.GetRequiredService<Verification>().RunAsync(log);

@@ -15,7 +15,7 @@ internal static class IdempotencyKeys
     public const string Header = "Idempotency-Key";
     public const int MaxKeyLength = 200;
 
-    /// <summary>If such a key were ignored, a repeated request would act twice.</summary>
+    /// <summary>An empty or overlong key is refused. If it were ignored, a repeated request would act twice.</summary>
     private static readonly Refusal UnusableKey = Refusal.Invalid(
         Header,
         $"{Header} phải có từ 1 đến {MaxKeyLength} ký tự.",
@@ -25,7 +25,10 @@ internal static class IdempotencyKeys
     /// <summary>The metadata of a route that honours the header.</summary>
     public sealed class Honoured;
 
-    /// <summary>Marks a POST whose handler passes <see cref="Idempotency(Caller)"/> to its command. The document lists the header there.</summary>
+    /// <summary>
+    /// Marks a POST whose handler passes <see cref="Idempotency(Caller)"/> to its command. The OpenAPI document lists
+    /// the header for that route.
+    /// </summary>
     public static RouteHandlerBuilder Idempotent(this RouteHandlerBuilder route) =>
         route.WithMetadata(new Honoured()).Confirmed();
 

@@ -40,8 +40,9 @@ internal static class JsonThrottle
     }
 
     /// <summary>
-    /// The JSON reader borrows buffers, and every thread keeps those that it gave back: some 40 MB after one body of
-    /// a megabyte. A thread that ends frees them. The body is in memory, so the reading never moves to another thread.
+    /// The JSON reader rents buffers from a pool, and each thread caches the buffers that it returned: about 40 MB
+    /// after one body of 1 MB. They are freed when the thread ends. The body is in memory, so the reading never moves
+    /// to another thread.
     /// </summary>
     private static async Task ReadOnOwnThreadAsync(HttpContext http, RequestDelegate next)
     {
@@ -57,7 +58,7 @@ internal static class JsonThrottle
                 TaskScheduler.Default
             )
             .Unwrap();
-        // an idle connection keeps its last request
+        // An idle connection keeps its last request, so drop the reference to the copy in memory.
         http.Request.Body = onDisk;
     }
 }

@@ -76,7 +76,7 @@ internal sealed class Overload
 
     private static int SlotCountOf(string? setting)
     {
-        // one person never fills all slots
+        // at least twice one person's limit, so that one person cannot fill all slots
         if (string.IsNullOrEmpty(setting))
             return Math.Max(2 * RequestLimiter.MaxConcurrent, 4 * Environment.ProcessorCount);
         return int.TryParse(setting, CultureInfo.InvariantCulture, out var count) && count is >= 1 and <= 1_000
@@ -95,7 +95,7 @@ internal sealed class Overload
 
     private static void Refuse(HttpResponse response)
     {
-        // those who were refused together should not come back together
+        // a random delay, so that the refused clients do not all retry at the same moment
         var seconds = Random.Shared.Next(2, 10);
         response.StatusCode = StatusCodes.Status503ServiceUnavailable;
         response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Http;
 /// </summary>
 internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : IMiddleware
 {
-    /// <summary>Nobody can fill the disk with refused requests.</summary>
+    /// <summary>Limits the lines that are logged, so that refused requests cannot fill the disk.</summary>
     public const int MaxPerMinute = 60;
 
     private readonly Lock gate = new();
@@ -33,7 +33,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
         );
     }
 
-    /// <summary>Counts a refusal, and says whether this minute has a line left for it.</summary>
+    /// <summary>Counts a refusal. Returns false if this minute's limit of log lines has been exceeded.</summary>
     public bool TryReserveLine()
     {
         var count = CountRefusal();

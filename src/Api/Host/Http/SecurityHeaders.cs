@@ -2,7 +2,10 @@ using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>What a browser must not do with our pages: run foreign or inline scripts, frame them, guess types, cache API responses.</summary>
+/// <summary>
+/// Headers that forbid a browser to run foreign or inline scripts, show our pages in a frame, guess content types, or
+/// cache API responses.
+/// </summary>
 internal static class SecurityHeaders
 {
     private const string Policy =

@@ -3,10 +3,13 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>A figure does not show by what it was filtered, so a misspelt parameter would give a wrong one unnoticed.</summary>
+/// <summary>
+/// Refuses unknown query parameters. A figure does not show its filters, so a misspelt parameter would give a wrong
+/// figure and nobody would notice.
+/// </summary>
 internal static class UnknownParameters
 {
-    /// <summary>Every route takes it.</summary>
+    /// <summary>Every route accepts this parameter.</summary>
     private const string Language = "lang";
 
     public static RouteGroupBuilder RefusesUnknownParameters(this RouteGroupBuilder group) =>

@@ -21,7 +21,7 @@ internal sealed class AddressCommand(
     private string KeyFile => Path.Combine(settings.Folder, "https.key");
     private string AuthorityFile => Path.Combine(settings.Folder, "authority.crt");
 
-    /// <returns>without an address to set: 1 if the settings have none</returns>
+    /// <returns>the exit code: 1 if no address was given and the settings have no public address, otherwise 0</returns>
     public async Task<int> RunAsync()
     {
         if (line.Argument is not { } typed)
@@ -57,7 +57,7 @@ internal sealed class AddressCommand(
             );
     }
 
-    /// <summary>Another program on the address's port is taken for a proxy.</summary>
+    /// <summary>If another program listens on the address's port, we assume that it is a proxy.</summary>
     private bool HasProxy(Uri address)
     {
         if (line.Has(CommandList.Proxy))
@@ -103,7 +103,9 @@ internal sealed class AddressCommand(
         );
     }
 
-    /// <summary>The service may be unable to read the files where they are.</summary>
+    /// <summary>
+    /// Copies the files to the settings folder, because the service may be unable to read the originals.
+    /// </summary>
     private void CopyCertificate(Uri address, string file, string keyFile)
     {
         using var given = new SiteCertificate(file, keyFile).Own!;

@@ -35,7 +35,9 @@ internal sealed record CommandLine : IDisposable
     /// <summary>The full path of <see cref="Argument"/>.</summary>
     public string? File => Argument is { } path ? Path.GetFullPath(path) : null;
 
-    /// <summary>As the configuration reads them. A later setting overrides an earlier one.</summary>
+    /// <summary>
+    /// The settings, as arguments that the configuration can read. A later setting overrides an earlier one.
+    /// </summary>
     public string[] Settings { get; init; } = [];
 
     /// <summary>While a backup is verified: the settings that still name the live database.</summary>
@@ -51,7 +53,10 @@ internal sealed record CommandLine : IDisposable
                 : null,
         };
 
-    /// <summary>The program's folder. With it a demo reads no settings of an installation, and pages are found from any working folder.</summary>
+    /// <summary>
+    /// The program's folder. The demo uses it as its content root, so that it does not read an installation's settings.
+    /// It also holds the web root, so that the pages work from any working folder.
+    /// </summary>
     private static string ProgramFolder => AppContext.BaseDirectory;
 
     /// <summary>The temporary folder into which a backup is unpacked for verification. It is deleted when the program ends.</summary>

@@ -12,7 +12,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>What an administrator does at the server, with the host's own settings. The exit code says whether it was done.</summary>
+/// <summary>
+/// Runs the commands that an administrator types at the server, with the host's settings. The exit code says whether
+/// the command succeeded.
+/// </summary>
 internal static class Commands
 {
     /// <summary>A command reads or writes the whole database, which may take longer than any timeout.</summary>

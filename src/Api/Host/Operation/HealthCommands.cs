@@ -6,7 +6,10 @@ using Procedures.Api.Storage.Operation.Health;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>The checks of the installation at the server: the command "doctor", and what the start and "verify" add to it.</summary>
+/// <summary>
+/// Health checks at the server: the command "doctor", the warnings at startup, and recording that "verify" has checked
+/// a backup.
+/// </summary>
 internal static class HealthCommands
 {
     /// <returns>1 if a check is urgent</returns>
@@ -27,7 +30,9 @@ internal static class HealthCommands
         return checks.Any(check => check.Urgency == Urgency.Now) ? 1 : 0;
     }
 
-    /// <summary>The host still starts, because an upgrade must not stop an installation that has run with such a key.</summary>
+    /// <summary>
+    /// Only warns, because an upgrade must not stop an installation that already runs with an unknown setting.
+    /// </summary>
     public static void WarnOfUnknownSettings(this WebApplication app)
     {
         foreach (var (key, nearest) in KnownSettings.UnknownIn(app.Configuration))
@@ -38,7 +43,9 @@ internal static class HealthCommands
             );
     }
 
-    /// <summary>Tells the live database that a backup was verified. A machine without that database may verify backups too.</summary>
+    /// <summary>
+    /// Records in the live database that a backup was verified. A machine without that database may verify backups too.
+    /// </summary>
     public static async Task RecordVerifiedBackupAsync(this CommandLine line, TextWriter errors)
     {
         if (line.LiveSettings is not { } settings)

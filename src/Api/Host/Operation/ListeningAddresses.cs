@@ -52,7 +52,7 @@ internal static class ListeningAddresses
             ?? [];
     }
 
-    /// <param name="endPoint">null for a socket of the file system</param>
+    /// <param name="endPoint">null for a Unix socket or a named pipe</param>
     private static bool TryRead(string text, out IPEndPoint? endPoint)
     {
         endPoint = null;

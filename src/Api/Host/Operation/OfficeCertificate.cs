@@ -5,8 +5,9 @@ using System.Security.Cryptography.X509Certificates;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>
-/// A certificate for an office that has none, as PEM texts. Phones trust only authorities, so it comes with one. That authority's key is
-/// never stored, so trusting it cannot be abused for any other site.
+/// A certificate for an office that has none, as PEM texts. Phones trust only certificate authorities, so it comes with
+/// its own authority. That authority's private key is never stored, so nobody can use it to sign a certificate for
+/// another site.
 /// </summary>
 internal sealed record OfficeCertificate(string Certificate, string Key, string Authority)
 {

@@ -4,7 +4,7 @@ namespace Procedures.Api.Host.Operation;
 
 /// <summary>
 /// While the database is unavailable, every request and every job fails with the same long stack trace. This factory's
-/// loggers write one line a minute instead. Errors of a database that answers are logged as they are.
+/// loggers write one line a minute instead. Errors from a database that still responds are logged normally.
 /// </summary>
 internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILoggerFactory
 {

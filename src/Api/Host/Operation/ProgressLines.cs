@@ -5,7 +5,7 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>Tells the operator that a long command is alive, and how far it has come.</summary>
 internal static class ProgressLines
 {
-    /// <summary>Writes a line after each pause, until the timer is disposed of.</summary>
+    /// <summary>Writes a line at every interval, until the timer is disposed of.</summary>
     public static ITimer Start(CommandProgress progress, TextWriter output, TimeProvider time, TimeSpan pause)
     {
         var begun = time.GetTimestamp();

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Operation;
 /// Checks whether this host can work: its database responds, accepts a write and has free space, and the jobs run.
 /// The result is cached for one second.
 /// </summary>
-/// <param name="scheduler">null with a movable clock, where nothing ticks</param>
+/// <param name="scheduler">null with a movable clock, because no scheduler runs then</param>
 internal sealed class Readiness(
     IDatabase database,
     ReferenceDataCache referenceData,
@@ -26,7 +26,10 @@ internal sealed class Readiness(
 
     private (long At, Task<string> Answer)? last;
 
-    /// <summary>The timers stop for all hosts at once. A proxy that dropped the hosts for it would close the whole office.</summary>
+    /// <summary>
+    /// A host with stopped timers still serves requests. The timers stop on all hosts at once, so otherwise the proxy
+    /// would drop every host and nobody could work.
+    /// </summary>
     public static bool CanServe(string answer) => answer is Ready or TimersStopped;
 
     public Task<string> StatusAsync()

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Operation.Backup;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>Tells the operator what became of numbers and accounts in a restore.</summary>
+/// <summary>Tells the operator what happened to numbers and accounts in a restore.</summary>
 internal static class RestoreReport
 {
     public static Text Describe(RestoreOutcome outcome) =>
@@ -22,7 +22,10 @@ internal static class RestoreReport
             ),
         };
 
-    /// <summary>An earlier program can ask for nothing.</summary>
+    /// <summary>
+    /// For "carry-over" after going back to an earlier version. That version cannot ask for the missing data, so the
+    /// operator must enter it.
+    /// </summary>
     public static readonly Text NothingToCarryOver = new(
         "Không đọc được cơ sở dữ liệu mới nhất (set-aside). Số văn bản đã cấp và tài khoản đã khóa sau bản sao lưu phải ghi lại trước khi mọi người làm việc.",
         "No set-aside database tells what was done after the backup. Enter the paper numbers and disable the accounts of that time before people work again."

@@ -4,11 +4,11 @@ namespace Procedures.Api.Host.Operation;
 
 /// <summary>
 /// Finds the settings on a command line: "--Smtp:Host=mail", "--urls ADDRESS" or "Smtp:Host=mail".
-/// Their names are not fixed, so the parser of commands must not see them. It would take one for the name of a file.
+/// Their names are not fixed, so the command parser must not see them. It would mistake one for a file name.
 /// </summary>
 internal static class SettingArguments
 {
-    /// <returns>the words for the parser of commands, and the settings for the configuration</returns>
+    /// <returns>the arguments for the command parser, and the settings for the configuration</returns>
     public static (List<string> Words, List<string> Settings) Separate(string[] args, Command program)
     {
         var command = program.Subcommands.FirstOrDefault(known => known.Name == args.FirstOrDefault()) ?? program;

@@ -44,7 +44,9 @@ internal sealed class SettingsFile
             parent[string.Join(':', names)] = value;
     }
 
-    /// <summary>Comments cannot be written back, so a file that has some is kept beside the new one.</summary>
+    /// <summary>
+    /// Saving loses comments, so an original with comments is kept as "appsettings.json.with-comments".
+    /// </summary>
     public void Save()
     {
         if (HasComments())
@@ -52,7 +54,7 @@ internal sealed class SettingsFile
         WritePrivate(Name, root.ToJsonString(Readable) + "\n");
     }
 
-    /// <summary>Replaces a file at once. Only its owner and its group can read it.</summary>
+    /// <summary>Replaces a file atomically. Only its owner and its group can read it.</summary>
     public static void WritePrivate(string file, string content)
     {
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };

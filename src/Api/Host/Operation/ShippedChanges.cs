@@ -18,7 +18,8 @@ internal sealed record Difference(string[] Added, string[] Changed, string[] Rem
 }
 
 /// <summary>Compares the folders "workflows" of two releases. It reads them as plain JSON, so the earlier one may be of any age.</summary>
-/// <remarks>Reworded English counts only in a procedure, because that gets a new version.</remarks>
+/// <remarks>A change to English text alone is ignored in JSON files, except in a procedure, where it makes a new
+/// version.</remarks>
 internal sealed class ShippedChanges(string earlier, string later)
 {
     public Difference Procedures => Compare(ProceduresIn);

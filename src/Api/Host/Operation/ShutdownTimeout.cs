@@ -19,7 +19,7 @@ internal sealed class ShutdownTimeout : IDisposable
         interrupt.Dispose();
     }
 
-    // It has a thread of its own, because those of the pool may all be waiting.
+    // Uses a dedicated thread, because all threads of the pool may be blocked.
     private static void Begin(PosixSignalContext signal) => new Thread(EndLater) { IsBackground = true }.Start();
 
     private static void EndLater()

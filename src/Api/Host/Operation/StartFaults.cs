@@ -19,7 +19,7 @@ namespace Procedures.Api.Host.Operation;
 /// </summary>
 internal static partial class StartFaults
 {
-    /// <summary>Checks what can be known to be wrong before the database is touched and before anything listens.</summary>
+    /// <summary>Validates the settings before the host opens the database or listens on a port.</summary>
     /// <param name="serves">false for a command that runs beside a working host and does not listen</param>
     public static async Task CheckSettingsAsync(this WebApplication app, bool serves)
     {
@@ -104,7 +104,7 @@ internal static partial class StartFaults
         );
     }
 
-    // the message of a server names the user or the database at most, never the password
+    // PostgreSQL's messages are safe to print: they may name the user or the database, but never the password.
     private static string? PostgresMessage(Exception fault) =>
         (DatabaseFaults.ServerErrorIn(fault) ?? fault) switch
         {
@@ -137,7 +137,9 @@ internal static partial class StartFaults
             _ => null,
         };
 
-    /// <summary>Npgsql has no code for this.</summary>
+    /// <summary>
+    /// Checks whether the server accepts no TLS. Npgsql has no error code for this, so the message is compared.
+    /// </summary>
     public static bool IsWithoutTls(Exception fault) =>
         fault.Message.Contains("No SSL enabled connection", StringComparison.Ordinal)
         || fault.InnerException is { } inner && IsWithoutTls(inner);

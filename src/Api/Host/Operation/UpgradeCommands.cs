@@ -60,7 +60,10 @@ internal static class UpgradeCommands
         return 0;
     }
 
-    /// <summary>Throws what would stop the start. Other faults of the database are left to the backup that follows.</summary>
+    /// <summary>
+    /// Throws if a missing encryption would stop the host from starting. Other database errors are ignored here, and
+    /// left to the backup that follows.
+    /// </summary>
     private static async Task<int> CheckEncryptionAsync(ConfigurationManager configuration)
     {
         Telemetry.RefusePlainText(configuration);

@@ -11,7 +11,9 @@ internal static class UpgradeReport
     private const string Recount =
         "  thời hạn đang chạy được tính lại theo quy định mới / running deadlines are recalculated with the new rules";
 
-    /// <summary>Each task concerns those who upgrade from a data format below its own.</summary>
+    /// <summary>
+    /// A task is listed when the upgrade starts from a data format that is lower than the task's format.
+    /// </summary>
     private static readonly (int Format, Text Task)[] TasksOfFormats =
     [
         (13, new("Đọc mục “Older installations” trong CHANGELOG.md.", "Read “Older installations” in CHANGELOG.md.")),

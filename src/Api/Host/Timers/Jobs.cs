@@ -32,7 +32,7 @@ internal sealed class DueJob(DueWork work, CaseClock clock, Quarantine quarantin
     protected override Task RunAsync(CancellationToken cancel) => work.RunUrgentAsync(clock.Now, cancel);
 }
 
-/// <summary>Tells people of pressing tasks that they have gained or lost.</summary>
+/// <summary>Notifies people of urgent tasks that were moved to them or away from them.</summary>
 [DisallowConcurrentExecution]
 internal sealed class MovedWorkJob(MovedWorkMails mails, CaseClock clock, Quarantine quarantine)
     : WatchedJob(WorkKind.MorningEmails, quarantine)

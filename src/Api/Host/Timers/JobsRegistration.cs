@@ -15,7 +15,7 @@ internal static class JobsRegistration
 
     /// <summary>
     /// Quartz runs what falls due: clustered on the same PostgreSQL, or in memory beside SQLite.
-    /// With a movable clock (Clock:Start) nothing ticks, and <c>IClockAdvance</c> runs what fell due.
+    /// With a movable clock (Clock:Start) no scheduler runs, and <c>IClockAdvance</c> runs what fell due.
     /// </summary>
     public static IServiceCollection AddJobs(this IServiceCollection services, IConfiguration configuration)
     {
@@ -42,7 +42,8 @@ internal static class JobsRegistration
                 {
                     store.UsePostgres(NpgsqlFactory.Instance, PostgresSettings.ForScheduler(postgres));
                     store.ProvisionSchema();
-                    // A tick that was missed is no loss: the next one finds the same work. A host that dies is noticed within seconds.
+                    // A missed run loses nothing, because the next run finds the same work. A host that dies is noticed
+                    // within seconds.
                     store.ConfigureStore(options =>
                     {
                         options.MisfireThreshold = TimeSpan.FromSeconds(10);
@@ -80,8 +81,8 @@ internal static class JobsRegistration
     }
 
     /// <summary>
-    /// After a wait for its lock has failed, Quartz asks again in the same transaction, which PostgreSQL has aborted. The same
-    /// error while it looks for its tables only means that they are missing.
+    /// When Quartz fails to get its lock, it retries in the same transaction, which PostgreSQL has already aborted.
+    /// Only lock failures count here: while Quartz looks for its tables, the same error means that they are missing.
     /// </summary>
     private static bool NeedsNewTransaction(Exception fault) =>
         fault is LockException

@@ -5,8 +5,9 @@ using Quartz;
 namespace Procedures.Api.Host.Timers;
 
 /// <summary>
-/// Quartz waits for a time of day, so a clock that is set back stops every job for as long. This watch counts
-/// elapsed time instead. It re-arms triggers that lie too far ahead or have failed, and notes when any host has last fired one.
+/// Quartz waits for a time of day, so setting the system clock back by an hour stops every job for an hour. This
+/// service uses elapsed time instead. It reschedules triggers that are too far ahead or have failed, and records when
+/// any host last fired one.
 /// </summary>
 internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider time, ILogger<SchedulerWatch> log)
     : BackgroundWork
@@ -46,7 +47,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
         {
             NoteTick(trigger);
             var now = time.GetUtcNow();
-            // Quartz never fires a trigger again that it has once failed to fire
+            // after Quartz has failed to fire a trigger, it never fires that trigger again
             if (trigger.NextFireTimeUtc < now - Interval)
                 await ResumeIfFailedAsync(scheduler, trigger.Key, cancel);
             if (trigger.NextFireTimeUtc > now + trigger.RepeatInterval + Tolerance)

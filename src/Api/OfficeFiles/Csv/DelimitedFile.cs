@@ -34,7 +34,9 @@ internal sealed class DelimitedFile(string path, string fileName, TextReading re
         }
     }
 
-    /// <summary>The library looks only at the first line, which is often a title.</summary>
+    /// <summary>
+    /// We detect the separator ourselves, because the CSV library looks only at the first line, which is often a title.
+    /// </summary>
     private static char MostFrequentSeparator(string start)
     {
         var outsideQuotes = string.Concat(start.Split('"').Where((_, index) => index % 2 == 0));
@@ -99,7 +101,7 @@ internal static class TextCell
     {
         if (string.IsNullOrWhiteSpace(text))
             return default;
-        // ="0123" keeps Excel from cutting the zero
+        // ="0123" stops Excel from dropping the leading zero
         if (text.StartsWith("=\"", StringComparison.Ordinal) && text.EndsWith('"') && text.Length > 3)
             return new Cell(CellKind.Text, text[2..^1]);
         if (text[0] == '#' && Errors.Contains(text.Trim()))

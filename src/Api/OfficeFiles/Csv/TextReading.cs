@@ -9,7 +9,7 @@ internal sealed record TextReading(string Id, Encoding Encoding, FontEncoding Fo
     public static readonly TextReading Unicode = new("utf-8", new UTF8Encoding(true, throwOnInvalidBytes: true));
     public static readonly TextReading Western = new("windows-1252", CodePage(1252));
 
-    /// <summary>The readings that a person chooses from when a file is not Unicode.</summary>
+    /// <summary>The encodings that a person chooses from when a file is not Unicode.</summary>
     public static readonly ImmutableArray<TextReading> Old =
     [
         new("windows-1258", CodePage(1258)),
@@ -33,7 +33,8 @@ internal sealed record TextReading(string Id, Encoding Encoding, FontEncoding Fo
     public Cell CellOf(string typed)
     {
         var text = OldFonts.Decode(typed, Font);
-        // TCVN3 has no capitals with a tone: a font of capitals shows the small letters
+        // TCVN3 has no capital letters with tone marks. They are stored as small letters, and an all-capitals font
+        // displays them.
         var isInCapitals =
             Font == FontEncoding.Tcvn3
             && typed.Count(char.IsAsciiLetterUpper) > 2

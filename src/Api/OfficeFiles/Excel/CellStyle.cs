@@ -17,7 +17,10 @@ public sealed record CellStyle
     public bool Wraps { get; init; }
     public int Indent { get; init; }
 
-    /// <summary>Without this mark, Excel turns a text that begins like a formula into one at the next edit.</summary>
+    /// <summary>
+    /// Excel's quote prefix. Without it, a text that begins like a formula becomes a formula when the cell is next
+    /// edited.
+    /// </summary>
     internal bool IsQuoted { get; init; }
 }
 

@@ -6,7 +6,7 @@ public sealed class SheetWriter : IDisposable
     /// <summary>The maximum number of rows in an Excel sheet.</summary>
     public const int MaxRows = 1_048_576;
 
-    /// <summary>Columns of this width wrap long texts, so that they are printed in full.</summary>
+    /// <summary>Columns of at least this width wrap long texts, so that they are printed in full.</summary>
     private const double Wide = 40;
 
     private static readonly CellStyle Body = new() { Vertical = "top" };

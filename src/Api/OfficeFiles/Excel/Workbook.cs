@@ -28,7 +28,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
         return sheets[^1];
     }
 
-    /// <summary>Returns the number by which cells name a style.</summary>
+    /// <summary>Returns the index by which cells refer to a style. A new style is added first.</summary>
     public int NumberOf(CellStyle style)
     {
         if (!styles.Contains(style))

@@ -6,7 +6,7 @@ using static System.FormattableString;
 namespace Procedures.Api.OfficeFiles.Excel;
 
 /// <summary>The shape of a sheet. It is printed on A4, one page wide.</summary>
-/// <param name="Widths">of the columns, in characters</param>
+/// <param name="Widths">the widths of the columns, in characters</param>
 /// <param name="HeaderRow">counted from 1; it is frozen, and repeats on each printed page</param>
 public sealed record SheetSetup(IReadOnlyList<double> Widths, int HeaderRow)
 {
@@ -72,7 +72,7 @@ public sealed partial class Worksheet
             Write(column, style, "/>", "", "");
     }
 
-    /// <summary>Writes a formula with its result, for readers that do not compute.</summary>
+    /// <summary>Writes a formula with its result, for programs that do not calculate formulas.</summary>
     public void Formula(int column, string formula, SheetValue result, int style)
     {
         var opening = result.NumberText is null ? " t=\"str\"><f>" : "><f>";
@@ -105,7 +105,10 @@ public sealed partial class Worksheet
         xml.Dispose();
     }
 
-    /// <summary>The workbook names the row that each page repeats, and the range of the filter.</summary>
+    /// <summary>
+    /// Returns the XML of this sheet's defined names: the row that each printed page repeats, and the range of the
+    /// filter.
+    /// </summary>
     internal string DefinedNames(int position)
     {
         var sheet = Workbook.EscapeXml($"'{Name.Replace("'", "''", StringComparison.Ordinal)}'");

@@ -16,7 +16,10 @@ internal sealed partial class XlsxStyles
 
     public XlsxStyle this[int style] => style >= 0 && style < styles.Count ? styles[style] : default;
 
-    /// <summary>The workbook spells out its own formats. Excel's built-in ones have only a number.</summary>
+    /// <summary>
+    /// Returns a style's number format. A workbook stores the code of each custom format, but only the id of a built-in
+    /// one.
+    /// </summary>
     public string? FormatOf(XlsxStyle style) =>
         formats.GetValueOrDefault(style.Format)
         ?? style.Format switch

@@ -6,7 +6,9 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Normalises the texts in files.</summary>
 public static class CellText
 {
-    /// <summary>Composed letters, single spaces, nothing invisible.</summary>
+    /// <summary>
+    /// Composes letters with their diacritics (NFC), collapses whitespace, and removes invisible characters.
+    /// </summary>
     public static string Clean(string text)
     {
         if (IsClean(text))

@@ -3,7 +3,10 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Collects the first values of each column of a sheet, and settles what becomes of the columns that have no meaning yet.</summary>
+/// <summary>
+/// Collects the first values of each column of a sheet, and decides what happens to the columns that have no meaning
+/// yet.
+/// </summary>
 internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
 {
     private const int MaxExamples = 3,
@@ -33,14 +36,20 @@ internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
     public ReadColumn Describe(ListColumn column) =>
         new(column.Id, column.Title, [.. values[column.Position]!.Select(Shorten).Distinct()], column.Meaning!);
 
-    /// <summary>Cuts a value for the preview, and the long numbers in it: an identity number is never stored.</summary>
+    /// <summary>
+    /// Shortens a value for the preview. Long numbers keep only three digits, because an identity number must never be
+    /// stored.
+    /// </summary>
     public static string Shorten(string value)
     {
         var text = LongNumber().Replace(value, "$1…");
         return text.Length > MaxLength ? $"{text[..MaxLength]}…" : text;
     }
 
-    /// <summary>The office keeps its other columns, except those with numbers that the register stores only as hashes.</summary>
+    /// <summary>
+    /// In a list of members, a column without a meaning is kept as a custom detail. It is ignored if it has identity or
+    /// card numbers, which the register stores only as hashes.
+    /// </summary>
     private string MeaningOfRest(ListColumn column)
     {
         var isSecretNumber =
@@ -49,7 +58,7 @@ internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
         return kind == ListKind.Members && !isSecretNumber ? ColumnMeanings.Own : ColumnMeanings.Ignore;
     }
 
-    /// <summary>Headings and signatures fill few cells.</summary>
+    /// <summary>Tells data rows from headings and signatures, which fill only a few cells.</summary>
     private bool IsData(TableFileRow row) =>
         Enumerable.Range(0, row.Width).Count(column => !row[column].IsEmpty) >= Math.Min(3, plan.Header.Titles.Length)
         && !RowWords.IsNumbering(row);

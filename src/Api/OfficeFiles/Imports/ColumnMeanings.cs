@@ -8,7 +8,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>What a column can mean: a field, a detail of a member, one of the office's own details, or nothing.</summary>
 public static class ColumnMeanings
 {
-    /// <summary>The id of a column begins like this. It is also the id of the answer about it.</summary>
+    /// <summary>The prefix of a column's id. The user's answer about the column has the same id.</summary>
     public const string Prefix = "column/";
 
     /// <summary>A column without a title is known only by its position, which says nothing about the next file.</summary>
@@ -108,7 +108,7 @@ public static class ColumnMeanings
             title = title[..Math.Min(title.Length, MaxTitleLength)];
             var times = seen[title] = seen.GetValueOrDefault(title) + 1;
             title = times == 1 ? title : $"{title} ({times})";
-            // an answer with an exclamation mark is about a row
+            // "!" is removed, because an id that contains it refers to a row, as in "Sheet1!20"
             return new(column, Prefix + title.ToLowerInvariant().Replace('!', ' ').TrimStart('#'), title);
         }
     }
@@ -116,7 +116,7 @@ public static class ColumnMeanings
     private static (ImportField Field, Text Label)[] FieldsOf(ListKind kind) =>
         kind == ListKind.Members ? OfMembers : OfOrganisations;
 
-    /// <summary>Lists often put "Trình độ" above several columns.</summary>
+    /// <summary>The key leaves out "Trình độ", which lists often put above several columns.</summary>
     private static string DetailKey(string title) =>
         CellText.Key(title.Split('(')[0]).Replace("trinh do ", "", StringComparison.Ordinal);
 }

@@ -16,7 +16,7 @@ public sealed record SheetPlan(
     /// <summary>The last row of the list. The rows below it are the signature block.</summary>
     public int LastRow { get; set; }
 
-    /// <summary>Columns where Excel may have taken the day for the month.</summary>
+    /// <summary>Columns where Excel may have swapped the day and the month.</summary>
     public HashSet<int> SwappedColumns { get; } = [];
 
     /// <summary>Columns of texts that have the month before the day.</summary>
@@ -40,7 +40,7 @@ public sealed record SheetPlan(
         string? Raw(ImportField field) => Header[field] is >= 0 and var column ? row[column].Raw : null;
     }
 
-    /// <param name="font">null: the sheet's</param>
+    /// <param name="font">null uses the sheet's font encoding</param>
     public string Text(in Cell cell, FontEncoding? font = null) =>
         cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, font ?? Encoding));
 

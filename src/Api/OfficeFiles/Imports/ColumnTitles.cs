@@ -71,7 +71,7 @@ internal static class ColumnTitles
         ["tcd"] = "to chuc dang",
     };
 
-    /// <summary>In each line, the first title is ours.</summary>
+    /// <summary>In each line, the first title is the one that we use. The others are its alternatives.</summary>
     private static readonly string[][] OfRecords =
     [
         .. new[]
@@ -176,7 +176,7 @@ internal static class ColumnTitles
             : found;
     }
 
-    /// <summary>The other usual titles of a column in any table. They are keys of <see cref="KeyOf"/>.</summary>
+    /// <summary>The other usual titles of a column in any table. They are normalised by <see cref="KeyOf"/>.</summary>
     public static IEnumerable<string> OthersFor(string label)
     {
         var key = KeyOf(label);
@@ -185,7 +185,7 @@ internal static class ColumnTitles
         var ofRecords = OfRecords.Where(titles => titles[0] == key).SelectMany(titles => titles);
         return ofMembers.Concat(ofOrganisations).Concat(ofRecords);
 
-        // only a field's first titles are sure to mean it: "Đơn vị" may be anything
+        // only a field's first two titles identify it for sure: "Đơn vị" may be anything
         IEnumerable<string> Alternatives(
             FrozenDictionary<string, (ImportField Field, int Rank)> table,
             ImportField[] fields

@@ -25,7 +25,7 @@ internal static partial class DateParser
     ];
 
     /// <summary>Returns the dates in a cell, in their order. Null if the text is not a date.</summary>
-    /// <param name="text">cleaned</param>
+    /// <param name="text">the cleaned text of the cell</param>
     /// <param name="today">a two-digit year that would be after this day means 19xx</param>
     public static ImmutableArray<KnownDay>? Parse(string text, DateOnly today)
     {

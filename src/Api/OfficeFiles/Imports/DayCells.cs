@@ -5,7 +5,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Reads a column in which every cell is one date.</summary>
 public static class DayCells
 {
-    /// <summary>Null for anything else, such as only a year.</summary>
+    /// <summary>Returns the full date in a cell. Null for anything else, such as only a year.</summary>
     /// <param name="latest">a two-digit year that would be after this day means 19xx</param>
     public static DateOnly? Read(Cell cell, DateOnly latest) =>
         ReadKnown(cell, latest) is { Part: KnownPart.Day } day ? day.First : null;

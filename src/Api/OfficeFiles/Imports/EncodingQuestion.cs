@@ -5,7 +5,10 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Asks how a text file that is not Unicode is to be read. Each choice shows some of its names in one reading.</summary>
+/// <summary>
+/// Asks how a text file that is not Unicode is to be read. Each choice shows some of its names, decoded with one
+/// encoding.
+/// </summary>
 public static class EncodingQuestion
 {
     public const string Id = "encoding";

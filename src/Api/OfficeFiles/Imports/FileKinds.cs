@@ -11,7 +11,8 @@ internal static partial class FileKinds
 {
     private const int HeadLength = 8;
 
-    /// <exception cref="DecoderFallbackException">the text is not in that encoding; reading the rows may throw it too</exception>
+    /// <exception cref="DecoderFallbackException">the text is not in the given encoding; reading the rows may throw it
+    /// too</exception>
     public static TableFile Open(string path, string fileName, TextReading reading)
     {
         if (new FileInfo(path).Length > ListFiles.MaxBytes)
@@ -54,7 +55,10 @@ internal static partial class FileKinds
         return head[..file.ReadAtLeast(head, HeadLength, throwOnEndOfStream: false)];
     }
 
-    /// <summary>ExcelDataReader gives one error for a locked .xlsx and for a Word file, so the names of their parts must tell.</summary>
+    /// <summary>
+    /// ExcelDataReader gives one error for a locked .xlsx and for a Word file, so we tell them apart by the names of
+    /// their parts.
+    /// </summary>
     private static XlsFile OpenContainer(string path)
     {
         var content = File.ReadAllBytes(path);

@@ -83,7 +83,7 @@ internal static class OldFonts
                 decoded[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
         });
 
-    // capitals follow the same rule: the first character decides whether the letter is a capital
+    // Capitals use the same tables. In a pair, the first character decides whether the letter is a capital.
     private static string DecodeVni(string text)
     {
         var decoded = new StringBuilder(text.Length);

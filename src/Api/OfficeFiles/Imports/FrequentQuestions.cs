@@ -5,7 +5,10 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Collects questions of one kind that rows raise. An answer applies to all rows that raise the same question.</summary>
 public sealed class FrequentQuestions
 {
-    /// <summary>A column can have thousands of different texts. When these are answered, the next are asked.</summary>
+    /// <summary>
+    /// The limit of unanswered questions, because a column can have thousands of different texts. When these are
+    /// answered, the next ones are asked.
+    /// </summary>
     private const int MaxOpen = 20;
 
     private readonly Dictionary<string, (ReadQuestion Question, int Rows)> found = [];

@@ -5,8 +5,8 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>The header of a sheet and the positions of its columns.</summary>
 /// <param name="Row">the first row of the header, as Excel numbers it</param>
 /// <param name="LastRow">the last row of the header, because titles may take two rows</param>
-/// <param name="Columns">by field</param>
-/// <param name="Meanings">by position, for the columns whose title or whose answer gives them one</param>
+/// <param name="Columns">the position of each field</param>
+/// <param name="Meanings">the meaning at each position, if the column's title or the user's answer gives one</param>
 /// <param name="Encoding">the font encoding of the titles</param>
 /// <param name="Known">how many titles were recognised</param>
 /// <param name="Titles">the titles of all columns</param>
@@ -33,9 +33,10 @@ internal static class Headers
         MaxHeaderRows = 3;
 
     /// <summary>
-    /// Finds the header: the row near the top with the most known titles. It needs at least three. One that names the names wins.
+    /// Finds the header: the row near the top with the most known titles. It needs at least three. A row that has a
+    /// name column is preferred.
     /// A half-empty row is joined with the rows below it: "Ngày vào Đảng" over "Chính thức".
-    /// Titles are tried as they are and decoded from the old fonts. The reading with the most known titles wins.
+    /// Titles are tried as they are and decoded from the old fonts. The encoding with the most known titles wins.
     /// </summary>
     public static Header? Find(IReadOnlyList<TableFileRow> rows, ListKind kind, ReadContext context)
     {
@@ -94,7 +95,7 @@ internal static class Headers
             else if (proposed is var (meaning, rank))
                 claims.Add((column.Position, meaning, rank));
         }
-        // if two columns mean the same, the other one is left without a meaning
+        // if two columns have the same meaning, the better match keeps it and the other gets none
         var meanings = claims
             .OrderBy(claim => claim.Rank)
             .DistinctBy(claim =>

@@ -9,7 +9,8 @@ using Procedures.Api.OfficeFiles.Csv;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>
-/// Reads the largest table of a web page, which is what web systems often export as "Excel". It takes AngleSharp's tokens, because a parsed
+/// Reads the largest table of a web page, which is what web systems often export as "Excel". It uses AngleSharp's
+/// tokenizer, because a parsed
 /// page takes twenty times its size in memory. It also reads Excel 2003 XML, which has the same rows and cells under other names.
 /// </summary>
 internal sealed class HtmlTableFile : TableFile
@@ -121,7 +122,7 @@ internal sealed class HtmlTableFile : TableFile
         public List<MergedRange> Merges { get; } = [];
         public StringBuilder? Cell { get; private set; }
 
-        /// <param name="tag">null: the last row has only ended</param>
+        /// <param name="tag">the new row's start tag; null if the previous row has ended and no new one starts</param>
         public void BeginRow(HtmlTagToken? tag)
         {
             var isHidden = tag?.GetAttribute("style").Contains("display:none", StringComparison.OrdinalIgnoreCase);

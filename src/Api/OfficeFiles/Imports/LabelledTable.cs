@@ -8,7 +8,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>The rows of a file under a header that has given labels, in any order. It knows the usual titles, like the member list.</summary>
+/// <summary>
+/// Reads the rows of a file whose header has the given labels, in any order. Like the import of members, it also
+/// accepts the usual alternative titles.
+/// </summary>
 public sealed class LabelledTable
 {
     public static readonly Refusal TooMuchText = new(
@@ -32,7 +35,8 @@ public sealed class LabelledTable
     /// <summary>The label that the file splits into a family name and a given name, with the column of the given name.</summary>
     private readonly (int Label, int Column)? givenName;
 
-    /// <param name="titles">for each label, the keys of its titles. Its own is the first</param>
+    /// <param name="titles">for each label, the keys of its titles. The first is the label itself, and the others are
+    /// alternatives</param>
     private LabelledTable(TableFileRow header, FontEncoding encoding, string[][] titles)
     {
         this.header = header;
@@ -52,7 +56,7 @@ public sealed class LabelledTable
             givenName = (name, given);
         }
 
-        // another label's own title is never borrowed
+        // an alternative title is not used if it is itself one of the labels
         int[] ColumnsOf(string[] ofLabel) =>
             [.. titled[ofLabel.Skip(1).Except(own).Prepend(ofLabel[0]).FirstOrDefault(titled.Contains, ofLabel[0])]];
 
@@ -97,7 +101,7 @@ public sealed class LabelledTable
             : TextOf(row[column]);
 
     /// <summary>The table, or the reason why the file cannot be used.</summary>
-    /// <param name="maxCharacters">of all cells under the labels together</param>
+    /// <param name="maxCharacters">the limit for the text of all cells under the labels together</param>
     public static (LabelledTable? Table, Refusal? Refusal) Read(
         string path,
         IReadOnlyList<string> labels,
@@ -128,7 +132,9 @@ public sealed class LabelledTable
         }
     }
 
-    /// <summary>The same for an upload.</summary>
+    /// <summary>
+    /// Reads an uploaded stream through a temporary file. Returns the table, or the reason why it cannot be used.
+    /// </summary>
     public static async Task<(LabelledTable? Table, Refusal? Refusal)> ReadAsync(
         Stream file,
         IReadOnlyList<string> labels,
@@ -212,7 +218,7 @@ public sealed class LabelledTable
             throw new UnreadableException(SecrecyMarks.Refusal);
         if (rows.Count == 0)
             throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no rows below the header.");
-        // between commas, 72,5 without quotes would be read as 72
+        // In a comma-separated file, an unquoted 72,5 becomes two cells and would be read as 72.
         if (source is DelimitedFile && rows.Find(row => row.Width > header.Width) is { } wide)
             throw Unreadable(
                 $"Dòng {wide.Number} của tệp có nhiều ô hơn dòng tiêu đề. Đề nghị xem lại dấu phẩy, hoặc lưu thành .xlsx.",

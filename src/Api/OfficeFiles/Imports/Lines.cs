@@ -21,7 +21,7 @@ public sealed record OrganisationLine(LinePlace At, string Code, bool Provisiona
     public ImmutableArray<string>? Flags { get; init; }
     public DateOnly? Founded { get; init; }
 
-    /// <summary>A sum to compare with, never stored.</summary>
+    /// <summary>The number of members that the file gives. It is only compared, never stored.</summary>
     public int? Members { get; init; }
     public ImmutableArray<LineFault> Faults { get; init; } = [];
 
@@ -33,7 +33,7 @@ public sealed record OrganisationLine(LinePlace At, string Code, bool Provisiona
 /// <param name="Cells">the cells that match the file's text: one if it is clear, several if the user must choose, none if it is unknown</param>
 public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, ImmutableArray<OrganisationId> Cells)
 {
-    /// <summary>The cell in the words of the file.</summary>
+    /// <summary>The member's Party cell, as the file writes it.</summary>
     public string? CellWords { get; init; }
 
     /// <summary>male or female.</summary>

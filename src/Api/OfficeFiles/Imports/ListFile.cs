@@ -68,7 +68,7 @@ internal sealed class ListFile : IListFile
                 yield return AsTyped(plan, row);
     }
 
-    /// <summary>A row whose font is unclear keeps its characters.</summary>
+    /// <summary>Returns a row as it was typed. If the row's font is unclear, its characters are not decoded.</summary>
     private static ListRow AsTyped(SheetPlan plan, TableFileRow row)
     {
         var font = RowFont.Find(row, plan) is [var only] ? only : FontEncoding.Unicode;

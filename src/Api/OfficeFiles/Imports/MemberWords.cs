@@ -174,7 +174,10 @@ internal static class MemberWords
                 or "dang vien chinh thuc"
                 or "dang vien du bi";
 
-    /// <summary>A commune's organisation board is its Party building board, and its office issues the papers.</summary>
+    /// <summary>
+    /// A commune uses other names: its Party building board does the work of the organisation board, and its office
+    /// issues the papers.
+    /// </summary>
     private static readonly (string Key, string Role)[] PostsByOtherName =
     [
         ("truong ban xay dung dang", Roles.OrganisationHead),

@@ -29,7 +29,10 @@ public sealed partial class MissingCells
                 : new(committee, name, code, People: 1);
     }
 
-    /// <summary>Null if no cell is missing. Where the list names no committee, the person chooses one.</summary>
+    /// <summary>
+    /// Builds the question whether to create the cells. Null if no cell is missing. If the list names no committee, the
+    /// user chooses one.
+    /// </summary>
     internal ReadQuestion? Question(ReadContext context, OrganisationNames names)
     {
         if (cells.Count == 0)
@@ -62,7 +65,10 @@ public sealed partial class MissingCells
     internal static bool MayBeWanted(ReadContext context) =>
         context.Answers.GetValueOrDefault(QuestionId, DoNotCreate) != DoNotCreate;
 
-    /// <summary>The cells as they will be, with the next free ids. Empty unless the person has asked for them.</summary>
+    /// <summary>
+    /// Returns the cells that the import will create, with the next free ids. Empty unless the user has chosen to
+    /// create them.
+    /// </summary>
     internal ImmutableArray<Organisation> Wanted(ReadContext context, OrganisationNames names)
     {
         var answer = context.Answers.GetValueOrDefault(QuestionId);

@@ -13,7 +13,7 @@ public sealed class OrganisationNames
 
     private readonly OrganisationId reach;
 
-    /// <param name="reach">nothing outside it is found</param>
+    /// <param name="reach">the search is limited to this organisation and those below it</param>
     public OrganisationNames(OrganisationDirectory directory, DateOnly on, OrganisationId reach)
     {
         (this.directory, this.on, this.reach) = (directory, on, reach);
@@ -118,7 +118,7 @@ public sealed class OrganisationNames
     /// Normalises a code to the register's form: 52.201.001.000.001.
     /// The input may lack the dots, leading zeros and trailing levels of zeros. Returns null if it is not such a code.
     /// </summary>
-    /// <param name="number">the cell held a number: 52.21 was 52.210</param>
+    /// <param name="number">the spreadsheet cell held a number, which loses trailing zeros: 52.21 was 52.210</param>
     public static string? Code(string text, bool number = false)
     {
         var parts = text.Split('.', ' ', '-');

@@ -55,7 +55,7 @@ internal static class OrganisationWords
             _ => null,
         };
 
-    /// <summary>Null when one of them is unknown.</summary>
+    /// <summary>Parses a list of flags. Returns null if any of them is unknown.</summary>
     public static string[]? Flags(string text)
     {
         var flags = text.Split(',', ';', '\n')

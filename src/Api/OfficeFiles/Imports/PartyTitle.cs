@@ -22,7 +22,7 @@ public sealed partial record PartyTitle(string Words)
     /// <summary>The words without accents, case and punctuation.</summary>
     public string Key { get; } = CellText.Key(Words);
 
-    /// <summary>Splits a cell into its titles. Words that say "no post" are left out.</summary>
+    /// <summary>Splits the text of a spreadsheet cell into its titles. Words that say "no post" are left out.</summary>
     public static IEnumerable<PartyTitle> Parse(string cell) =>
         Separator()
             .Split(cell)
@@ -55,8 +55,9 @@ public sealed partial record PartyTitle(string Words)
     }
 
     /// <summary>
-    /// The lines of a cell arrive with only a space between them. Words that do not begin with a title stay together, so that a former
-    /// secretary ("Nguyên Bí thư") is no secretary.
+    /// Splits a text where a new title begins, because the line breaks of a spreadsheet cell have already become
+    /// spaces. A text that does not begin with a title is not split, so that a former secretary ("Nguyên Bí thư") is
+    /// not read as a secretary.
     /// </summary>
     private static IEnumerable<string> SplitLines(string text)
     {
@@ -77,7 +78,9 @@ public sealed partial record PartyTitle(string Words)
         yield return string.Join(' ', words[first..]);
     }
 
-    /// <summary>The number of words with which a title begins at this word, or 0.</summary>
+    /// <summary>
+    /// If a title begins at this word, returns how many words its opening phrase has. Otherwise returns 0.
+    /// </summary>
     private static int LengthOfTitle(string[] words, int at)
     {
         const int MaxWords = 3;

@@ -96,7 +96,10 @@ internal sealed class PersonRowReader(
         return line with { Faults = faults.ToImmutable() };
     }
 
-    /// <summary>Records a fault if the name is Vietnamese in no font, or if nobody has chosen between several.</summary>
+    /// <summary>
+    /// Returns the row's font. Records a fault if no font gives a Vietnamese name, or if several do and the user has
+    /// not chosen one.
+    /// </summary>
     private FontEncoding ChooseFont()
     {
         var fonts = RowFont.Find(row, plan);
@@ -125,7 +128,7 @@ internal sealed class PersonRowReader(
             var cell = row[column];
             if (cell.Kind == CellKind.Error || plan.Printed(cell, font) is not { Length: > 0 } text)
                 continue;
-            // Excel drops the first digit of a phone number
+            // Excel drops the leading zero of a phone number
             details = details.Add(
                 id,
                 id == MemberDetails.Phone && cell.Kind == CellKind.Number && text.Length == 9 ? $"0{text}" : text
@@ -205,7 +208,7 @@ internal sealed class PersonRowReader(
             && names.IsCell(known)
         )
             return ([known], cellName ?? code);
-        // some write the code where the name belongs
+        // some lists have the cell's code in the column for its name
         if (cellName is not null && names.ByCode(cellName) is { } coded && names.IsCell(coded))
             return ([coded], cellName);
         var words = cellName ?? (code is null ? group.Words ?? plan.TitleWords : null);
@@ -398,7 +401,7 @@ internal sealed class PersonRowReader(
 
     private Cell Cell(ImportField field) => header[field] is >= 0 and var column ? row[column] : default;
 
-    /// <summary>Null: the cell is empty, or a formula found nothing.</summary>
+    /// <summary>Returns null if the cell is empty, has only "-", or has a formula error.</summary>
     private string? Text(ImportField field)
     {
         var cell = Cell(field);

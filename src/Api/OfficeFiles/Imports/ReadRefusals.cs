@@ -2,7 +2,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Why nothing of a file can be used, and what to do.</summary>
+/// <summary>The refusals of a whole file. They say why it cannot be used, and what to do.</summary>
 public static class ReadRefusals
 {
     public static readonly Refusal OldExcel = new(

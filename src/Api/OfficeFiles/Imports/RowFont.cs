@@ -2,13 +2,13 @@ namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>
 /// Finds the font of one row, because people paste rows between old and new lists. A name such as "Lê Thanh Tùng" is made of characters
-/// that the old fonts use too, so the rest of its row and its spelling must tell.
+/// that the old fonts use too, so its spelling and the rest of its row decide.
 /// </summary>
 internal static class RowFont
 {
     /// <summary>
-    /// Returns the fonts in which the row may be typed: one if it is clear, several if a person must choose, and none if the name is
-    /// Vietnamese in no font.
+    /// Returns the fonts in which the row may be typed: one if it is clear, several if a person must choose, and none
+    /// if no font gives a Vietnamese name.
     /// </summary>
     public static FontEncoding[] Find(TableFileRow row, SheetPlan plan)
     {
@@ -25,17 +25,21 @@ internal static class RowFont
         var isProven = best.Contains(expected) && (ofCells is not null || isPlainlyUnicode);
         if (isProven)
             best = [expected];
-        // a name of a minority language is not all Vietnamese, so only one without any such word is held
+        // A name in a minority language may be only partly Vietnamese. So the user is asked here only if the decoded
+        // name has no Vietnamese syllable at all.
         if (best is [not FontEncoding.Unicode and var old] && VietnameseWords.HasNoSyllable(OldFonts.Decode(name, old)))
             return [FontEncoding.Unicode, old];
         if (isProven)
             return best;
-        // a name of a minority language is no reason to leave Unicode without asking
+        // It may be a Unicode name in a minority language, so Unicode stays among the choices.
         var mayBeUnicode = ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
         return mayBeUnicode ? [.. best.Prepend(FontEncoding.Unicode).Distinct()] : best;
     }
 
-    /// <summary>For a table in which nobody can be asked: another font than the sheet's counts only if it gives Vietnamese words.</summary>
+    /// <summary>
+    /// Decodes a text when the user cannot be asked. A font other than the sheet's is used only if it gives Vietnamese
+    /// words.
+    /// </summary>
     public static string Decode(string text, FontEncoding ofSheet)
     {
         if (!OldFonts.MayBeOld(text) || ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(text))
@@ -68,7 +72,10 @@ internal static class RowFont
             : null;
     }
 
-    /// <summary>Of two fonts that give the same text, the expected one counts.</summary>
+    /// <summary>
+    /// Returns the fonts in which the text looks most like Vietnamese. If two give the same text, the expected one is
+    /// preferred.
+    /// </summary>
     private static FontEncoding[] BestFonts(string text, FontEncoding expected)
     {
         var readings = Enum.GetValues<FontEncoding>()

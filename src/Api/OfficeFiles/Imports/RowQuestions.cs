@@ -33,7 +33,9 @@ public static class RowQuestions
             [Hold, .. Statuses.Select(status => status.Choice)]
         );
 
-    /// <summary>For a column of remarks or another of the office's own, which reads like a status.</summary>
+    /// <summary>
+    /// Asks about a text that looks like a status, but is in a column of remarks or another custom column.
+    /// </summary>
     internal static ReadQuestion IsStatus(string words, string column) =>
         new(
             IdOf(words),
@@ -44,7 +46,9 @@ public static class RowQuestions
             [Hold, AsWritten, Statuses[0].Choice with { Words = new("Không, chỉ là ghi chú", "No, only a remark") }]
         );
 
-    /// <summary>Null: the question about these words is still open.</summary>
+    /// <summary>
+    /// Returns the status that the user chose for these words. Null if the question is still unanswered.
+    /// </summary>
     internal static ListedStatus? Answered(string words, IReadOnlyDictionary<string, string> answers)
     {
         var answer = answers.GetValueOrDefault(IdOf(words));

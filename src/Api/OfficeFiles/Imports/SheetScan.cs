@@ -107,7 +107,9 @@ internal sealed class SheetScan
     /// <summary>The columns that have values.</summary>
     public ImmutableArray<ReadColumn> Columns { get; } = [];
 
-    /// <summary>The first rows at their positions, so empty rows are among them.</summary>
+    /// <summary>
+    /// Returns the first rows for the preview. Empty rows are included, so that each row keeps its position.
+    /// </summary>
     private static ImmutableArray<ImmutableArray<string>> Shown(List<TableFileRow> top)
     {
         var rows = top.Take(ShownRows).Where(row => row.Number <= SampleRows).ToDictionary(row => row.Number);

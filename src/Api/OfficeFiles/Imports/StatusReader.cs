@@ -6,12 +6,13 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Reads what a row says about membership, and asks about the words that are not certain.</summary>
 internal sealed class StatusReader(IReadOnlyDictionary<string, string> answers, FrequentQuestions questions)
 {
-    /// <summary>A longer text is a story, and no status.</summary>
+    /// <summary>A longer text is a free remark, not a status.</summary>
     private const int MaxStatusLength = 80;
 
     /// <summary>Returns the status, and the words that are still unclear.</summary>
     /// <param name="typed">the text in the column of statuses</param>
-    /// <param name="details">The office's own columns among them may say that somebody has died, or is exempt.</param>
+    /// <param name="details">The row's other values. A custom column among them may say that somebody has died, or is
+    /// exempt.</param>
     public (ListedStatus Status, string? Unclear) Read(string? typed, IReadOnlyDictionary<string, string> details)
     {
         string? unclear = null;

@@ -19,7 +19,7 @@ public sealed record TitleMeaning(PartyTitle Title)
 }
 
 /// <summary>Finds the posts and seats that a member's titles name, each with its organisation.</summary>
-/// <param name="answers">to the questions of the import</param>
+/// <param name="answers">the user's answers to the questions of the import</param>
 public sealed partial class TitleReader(
     OrganisationDirectory directory,
     DateOnly day,

@@ -40,7 +40,7 @@ internal static partial class TitleRows
         return (scope, cells, words);
     }
 
-    /// <summary>"Số liệu tính đến ngày 17 tháng 12 năm 2026".</summary>
+    /// <summary>Finds the date of the data in a title such as "Số liệu tính đến ngày 17 tháng 12 năm 2026".</summary>
     public static DateOnly? AsOf(IEnumerable<string> texts, DateOnly today)
     {
         foreach (var text in texts)

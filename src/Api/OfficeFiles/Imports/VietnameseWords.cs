@@ -39,7 +39,7 @@ internal static partial class VietnameseWords
 
     public static bool HasNoSyllable(string text) => !text.Split(Separators).Any(IsSyllable);
 
-    /// <summary>Words of plain letters read the same in every font.</summary>
+    /// <summary>ASCII words are left out, because they read the same in every font.</summary>
     private static IEnumerable<string> Words(string text) =>
         text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => !Ascii.IsValid(word));
 

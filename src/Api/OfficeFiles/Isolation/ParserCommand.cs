@@ -54,14 +54,19 @@ public static class ParserCommand
         return (ParserJob)JsonSerializer.Deserialize(json, type, ParserProcess.Json)!;
     }
 
-    /// <summary>A host that was killed can no longer enforce the time limit.</summary>
+    /// <summary>
+    /// Exits when the host closes standard input or dies, because a dead host can no longer enforce the time limit.
+    /// </summary>
     private static void ExitWhenClosed(Stream input)
     {
         input.CopyTo(Stream.Null);
         Environment.Exit(1);
     }
 
-    /// <summary>If the machine runs out of memory, Linux ends this process first. A core dump leaves out the file.</summary>
+    /// <summary>
+    /// If the machine runs out of memory, Linux ends this process first. A core dump does not contain the uploaded
+    /// file.
+    /// </summary>
     private static void ProtectTheHost()
     {
         try

@@ -1,8 +1,8 @@
 namespace Procedures.Api.OfficeFiles.Isolation;
 
 /// <summary>Why a <see cref="ParserJob"/> has no answer.</summary>
-/// <param name="Cause">for the log. It has no message of an exception, because that may quote the file</param>
-/// <param name="IsOverLimit">the job needed too much time or memory, so the file may be sound</param>
+/// <param name="Cause">for the log. It leaves out the exception's message, because that may quote the file</param>
+/// <param name="IsOverLimit">the job needed too much time or memory, so the file itself may be valid</param>
 public sealed record ParserFailure(string Cause, bool IsOverLimit = false)
 {
     internal static ParserFailure From(Exception thrown)

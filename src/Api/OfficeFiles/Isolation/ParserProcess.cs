@@ -20,7 +20,9 @@ public static class ParserProcess
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>What the runtime needs to find its libraries. Any other variable may hold a key.</summary>
+    /// <summary>
+    /// What the runtime needs to find its libraries. Other variables are removed, because they may hold a secret key.
+    /// </summary>
     private static readonly string[] InheritedVariables = ["HOME", "LD_LIBRARY_PATH", "SystemRoot"];
 
     private static readonly SemaphoreSlim Turns = new(MaxAtOnce);
@@ -62,7 +64,7 @@ public static class ParserProcess
             start.Environment.Remove(name);
         start.Environment["DOTNET_GCHeapHardLimit"] = $"{limits.HeapBytes:X}";
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
-        // the process ends before profiling its code could pay
+        // the process is too short-lived to gain from profile-guided optimisation
         start.Environment["DOTNET_TieredPGO"] = "0";
         return start;
     }

@@ -38,7 +38,7 @@ internal static class ArchiveFormat
             .ToString();
     }
 
-    /// <summary>The file must say which black and grey it means.</summary>
+    /// <summary>Embeds the sRGB profile. PDF/A requires a file to define its colours, even black and grey.</summary>
     private static void AddColourProfile(PdfDocument file)
     {
         using var resource = typeof(PdfDocument).Assembly.GetManifestResourceStream(ColourProfile)!;

@@ -7,12 +7,12 @@ namespace Procedures.Api.OfficeFiles.Pdf;
 /// <param name="pageHeight">the room between the margins</param>
 internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
 {
-    /// <param name="Continues">the cell above reaches down into this one</param>
+    /// <param name="Continues">this cell is merged with the cell above it</param>
     private sealed record Cell(int Left, int Width, List<Strip> Lines, string? Fill, bool Continues);
 
     private sealed record Row(List<Cell> Cells, bool IsHead, bool StaysWithNext);
 
-    /// <summary>A taller row may go on over the end of a page, and a taller head is not repeated.</summary>
+    /// <summary>A taller row may be split across pages. A taller table header is not repeated.</summary>
     private double TallestRow => pageHeight / 2;
 
     public IEnumerable<Strip> LayOut(Block block, double width) =>

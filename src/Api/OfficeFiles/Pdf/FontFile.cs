@@ -4,7 +4,10 @@ using UglyToad.PdfPig.Fonts.TrueType.Parser;
 
 namespace Procedures.Api.OfficeFiles.Pdf;
 
-/// <summary>The ink of a letter, measured from its origin on the baseline. Up is positive, and 1 is the size of the font.</summary>
+/// <summary>
+/// The bounding box of what a letter draws, measured from its origin on the baseline. Up is positive, and 1 is the size
+/// of the font.
+/// </summary>
 internal readonly record struct Ink(double Left, double Right, double Bottom, double Top)
 {
     public double CentreX => (Left + Right) / 2;

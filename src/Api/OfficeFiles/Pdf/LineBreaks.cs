@@ -3,7 +3,7 @@ using PdfSharp.Drawing;
 namespace Procedures.Api.OfficeFiles.Pdf;
 
 /// <summary>A word or a part of one, a space, or a typed end of a line.</summary>
-/// <param name="Rise">above the baseline</param>
+/// <param name="Rise">the distance above the baseline</param>
 internal sealed record Piece(string Text, XFont Font, double Width, bool IsUnderlined = false, double Rise = 0)
 {
     public bool IsSpace => Text == " ";
@@ -17,7 +17,7 @@ internal sealed record TypesetLine(List<Piece> Pieces, bool IsFull);
 /// <summary>Breaks the words of a paragraph into lines.</summary>
 internal static class LineBreaks
 {
-    /// <param name="indent">of the first line</param>
+    /// <param name="indent">the indent of the first line</param>
     /// <returns>at least one line</returns>
     public static IEnumerable<TypesetLine> Break(
         IEnumerable<Piece> pieces,

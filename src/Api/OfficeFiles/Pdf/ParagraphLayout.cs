@@ -42,7 +42,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
             if (isFirst && properties.NumberingProperties is { } item)
                 marks.Insert(0, Bullet(item.NumberingId!.Val!.Value, style));
 
-            // neither the first nor the last line of a paragraph stands alone on a page
+            // widow and orphan control: the first or last line of a paragraph is never alone on a page
             var staysInParagraph = isFirst || at == lines.Count - 2;
             yield return new(style.Height, marks)
             {

@@ -4,9 +4,9 @@ using Procedures.Api.OfficeFiles.Word;
 namespace Procedures.Api.OfficeFiles.Pdf;
 
 /// <summary>
-/// Printed papers as a PDF/A-2b file. It is set from the paragraphs, tables and styles of
-/// <see cref="WordFile"/>, so both look alike. Two files of one paper differ in their ids and times:
-/// whoever needs the same bytes again must keep them.
+/// Writes printed papers as a PDF/A-2b file. It is laid out from the paragraphs, tables and styles of
+/// <see cref="WordFile"/>, so both look alike. Two files of the same paper differ in their ids and times, so a caller
+/// that needs the same bytes again must store them.
 /// </summary>
 /// <remarks>
 /// MigraDocCore 1.3.67 is not used, because it printed only 480 of 5,000 words in a table cell. A host writes one

@@ -19,7 +19,7 @@ public static class PrintedLetters
     /// <summary>Returns each character that a PDF prints as a box, with its first occurrence.</summary>
     public static IReadOnlyList<MissingCharacter> MissingIn(string html)
     {
-        // a tree of a long paper would take hundreds of megabytes
+        // Read tokens only: the DOM tree of a long paper would take hundreds of megabytes.
         using var paper = new TextSource(html);
         var missing = new Dictionary<string, MissingCharacter>();
         foreach (var text in paper.Tokenize(options: null).Where(token => token.Type == HtmlTokenType.Character))
@@ -40,7 +40,7 @@ public static class PrintedLetters
 
     /// <summary>
     /// Splits a text into letters, each with its accents. It joins a letter with its accents where Unicode can, so that a search finds it.
-    /// What has no ink of its own is left out.
+    /// Invisible characters are left out.
     /// </summary>
     internal static IEnumerable<string> Split(string text)
     {

@@ -18,14 +18,20 @@ public static partial class SecrecyMarks
     /// <summary>The refusal beside the field of a form.</summary>
     public static Refusal RefusalAt(string field) => Refusal.ForField(field, Refusal.Code, Refusal.Sentence);
 
-    /// <summary>Whether a text that stands by itself is a mark. The end of a sentence is none: it has punctuation, or begins in lower case.</summary>
+    /// <summary>
+    /// Checks whether a text on its own is a secrecy mark. The last line of a sentence does not match, because it has
+    /// punctuation or begins in lower case.
+    /// </summary>
     internal static bool IsMark(string text)
     {
         var letters = string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
         return letters.Length <= MaxLength && Mark().IsMatch(Spelling.Normalize(letters));
     }
 
-    /// <summary>The titles of a table are no sentences, so a mark also counts at their end. The "mật" in "bảo mật" does not.</summary>
+    /// <summary>
+    /// Checks the titles of a table. They are not sentences, so a mark at the end of a title also counts. The "mật" in
+    /// "bảo mật" does not count.
+    /// </summary>
     internal static bool AreInTitles(IEnumerable<string> titles) =>
         titles.Any(title =>
         {

@@ -47,7 +47,10 @@ internal sealed class CmsSignature(SignedCms cms, byte[] encoded)
         }
     }
 
-    /// <summary>Says "altered" only where that is proved. A signature that cannot be computed is "unsupported".</summary>
+    /// <summary>
+    /// Returns "altered" only if a change is proved, and "unsupported" if the signature cannot be checked. Returns null
+    /// if it is intact.
+    /// </summary>
     public SignatureFault? CheckIntegrity()
     {
         try

@@ -13,8 +13,8 @@ using UglyToad.PdfPig.Tokens;
 namespace Procedures.Api.OfficeFiles.Signatures;
 
 /// <summary>
-/// Measures what the pages of a PDF draw, without laying them out. Laying out takes hundreds of bytes for each letter and line, and a few
-/// packed bytes can stand for millions of them. So a file is measured first.
+/// Measures what the pages of a PDF draw, without laying them out. Laying out takes hundreds of bytes for each letter
+/// and line, and a few compressed bytes can expand to millions of them. So a file is measured first.
 /// </summary>
 internal static class DrawingBudget
 {
@@ -119,7 +119,7 @@ internal static class DrawingBudget
         }
     }
 
-    /// <summary>Ends before it has parsed too many bytes of one page, with those of its forms.</summary>
+    /// <summary>Throws before it parses too many bytes for one page, including the bytes of its forms.</summary>
     private sealed class LimitedParser(IPageContentParser parser) : IPageContentParser
     {
         private int page;

@@ -47,7 +47,9 @@ internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
         return true;
     }
 
-    /// <summary>Null: the objects themselves differ.</summary>
+    /// <summary>
+    /// Returns the pairs of children that must still be compared. Null if the objects themselves differ.
+    /// </summary>
     private IEnumerable<(IToken?, IToken?)>? PartsToCompare(IToken? before, IToken? after) =>
         (before, after) switch
         {

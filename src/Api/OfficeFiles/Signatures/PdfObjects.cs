@@ -15,7 +15,9 @@ internal static class PdfObjects
     public static IEnumerable<IToken> PageDictionaries(this PdfDocument pdf) =>
         Leaves(pdf.ItemsAt(pdf.Entry(pdf.Catalog(), "Pages"), "Kids"), node => pdf.ItemsAt(node, "Kids"), DeepestTree);
 
-    /// <summary>The fields of the form. A kid without a name is only a picture of its field.</summary>
+    /// <summary>
+    /// The fields of the form. An entry of /Kids without a name is only the widget (picture) of its field.
+    /// </summary>
     public static IEnumerable<IToken> Fields(this PdfDocument pdf) =>
         Leaves(
             pdf.ItemsAt(pdf.Entry(pdf.Catalog(), "AcroForm"), "Fields"),

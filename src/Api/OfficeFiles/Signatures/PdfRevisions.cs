@@ -25,7 +25,10 @@ internal static partial class PdfRevisions
         );
     }
 
-    /// <summary>Pictures may lie anywhere here, because number and date are pictures too. <see cref="PdfWords"/> says what they cover.</summary>
+    /// <summary>
+    /// For a file from another system. Pictures are allowed anywhere, because its number and date are added as pictures
+    /// too. <see cref="PdfWords"/> reports which words they cover.
+    /// </summary>
     public static SignatureFault? CheckAfterFirstSignature(byte[] file, List<SignedRevision> revisions) =>
         UnlessUnreadable(() =>
         {

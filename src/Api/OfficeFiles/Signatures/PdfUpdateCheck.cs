@@ -3,7 +3,7 @@ using UglyToad.PdfPig.Tokens;
 
 namespace Procedures.Api.OfficeFiles.Signatures;
 
-/// <summary>Checks what lies between two revisions of a PDF.</summary>
+/// <summary>Checks what an update has changed between two revisions of a PDF.</summary>
 internal sealed class PdfUpdateCheck(PdfDocument before, PdfDocument after)
 {
     /// <summary>Entries by which a form draws its own pages, or a field runs an action.</summary>
@@ -42,7 +42,9 @@ internal sealed class PdfUpdateCheck(PdfDocument before, PdfDocument after)
         Additions() is ([], [])
         && !comparison.AreSame(before.Entry(before.Catalog(), "DSS"), after.Entry(after.Catalog(), "DSS"));
 
-    /// <summary>Null: the update changes or removes something.</summary>
+    /// <summary>
+    /// Returns the fields and annotations that the update adds. Null if it changes or removes something.
+    /// </summary>
     private (List<IToken> Fields, List<Annotation> Annotations)? Additions()
     {
         if (after.IsEncrypted || HasActiveForm(after) || !comparison.HasSameContent())
@@ -93,7 +95,10 @@ internal sealed class PdfUpdateCheck(PdfDocument before, PdfDocument after)
     private static IToken FieldOf(IToken picture, PdfDocument pdf) =>
         pdf.Entry(picture, "T") is null ? pdf.Entry(picture, "Parent") ?? picture : picture;
 
-    /// <summary>Null: the field is anything but a plain, signed signature field.</summary>
+    /// <summary>
+    /// Returns the signed bytes of a signature field. Null if the field is of another type, is unsigned, or has an
+    /// action.
+    /// </summary>
     private static SignedRange? RangeOf(IToken field, PdfDocument pdf)
     {
         if (pdf.NameAt(field, "FT") != "Sig" || IsActive(field, pdf))

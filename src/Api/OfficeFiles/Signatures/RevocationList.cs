@@ -33,10 +33,13 @@ public sealed class RevocationList
     /// <summary>When the next list is due. A list that does not say so is never current.</summary>
     public DateTimeOffset ExpiresAt => ToUtc(crl.NextUpdate ?? crl.ThisUpdate);
 
-    /// <summary>Such a list has only the changes since a whole list.</summary>
+    /// <summary>A delta list has only the changes since a complete list.</summary>
     public bool IsDelta => crl.GetExtensionValue(X509Extensions.DeltaCrlIndicator) is not null;
 
-    /// <summary>The same for lists that replace each other: those of one authority, one key and one part.</summary>
+    /// <summary>
+    /// A key that is equal for lists that replace each other: they have the same authority, signing key and
+    /// distribution point.
+    /// </summary>
     public string Series =>
         string.Join(
             '/',

@@ -4,7 +4,7 @@ using Procedures.Api.OfficeFiles.Isolation;
 namespace Procedures.Api.OfficeFiles.Signatures;
 
 /// <summary>Checks the signatures of a PDF.</summary>
-/// <param name="Certificates">of the trusted authorities, in DER</param>
+/// <param name="Certificates">the certificates of the trusted authorities, in DER</param>
 /// <param name="Lists">their revocation lists, in DER</param>
 public sealed record SignatureJob(
     byte[] File,

@@ -2,7 +2,10 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Procedures.Api.OfficeFiles.Signatures;
 
-/// <summary>Judges certificates. It trusts neither the machine's roots nor those in a file, and asks nobody over the network.</summary>
+/// <summary>
+/// Validates certificates against the given roots only. It trusts neither the machine's roots nor those in a signed
+/// file, and makes no network requests.
+/// </summary>
 /// <param name="certificates">the trusted roots, and certificates between them and the signers</param>
 /// <param name="lists">a list counts only for the authority that has signed it</param>
 internal sealed class TrustedAuthorities(X509Certificate2Collection certificates, IReadOnlyList<RevocationList> lists)
@@ -12,7 +15,10 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
 
     internal X509Certificate2Collection Certificates => certificates;
 
-    /// <summary>Judges a signer's certificate at the time of signing: that of the time stamp, or else of the upload.</summary>
+    /// <summary>
+    /// Validates a signer's certificate at the time of signing. That is the time in the time stamp, or else the time of
+    /// the upload.
+    /// </summary>
     /// <param name="stampedAt">null: no time stamp verifies. The time within a signature is only the signer's claim</param>
     internal (SignatureFault? Fault, CertificateHolder Holder) Judge(
         CmsSignature signature,
@@ -23,7 +29,7 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         var certificate = signature.Certificate;
         var holder = CertificateHolder.From(certificate) with { StampedAt = stampedAt };
 
-        // The clock of a stamp may be fast or slow, and that alone never refuses a file.
+        // A time stamp service's clock may be fast or slow. That alone must not cause a file to be refused.
         var signedAt = stampedAt < now ? stampedAt.Value : now;
         var chain = ChainOf(certificate, signature.Enclosed, signedAt);
         if (chain.Fault == SignatureFault.Expired && signedAt != now)
@@ -44,7 +50,10 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         return (holder.RevokedAt <= signedAt ? SignatureFault.Revoked : null, holder);
     }
 
-    /// <summary>A revoked service is not trusted for any time, because its stolen key could name any time.</summary>
+    /// <summary>
+    /// A revoked service is not trusted even for earlier times, because a thief with its key could put any time in a
+    /// stamp.
+    /// </summary>
     internal bool TrustsClock(X509Certificate2 service, X509Certificate2Collection enclosed, DateTimeOffset time) =>
         ChainOf(service, enclosed, time) is { Fault: null } chain && chain.Links.All(link => RevokedAt(link) is null);
 

@@ -11,7 +11,8 @@ internal static class UploadedPdf
     private const int MaxUnpackedBytes = 32 * 1024 * 1024;
 
     /// <param name="repairs">the parser may guess what a damaged file means</param>
-    /// <param name="maxInAll">more than the usual limit, for a reader that keeps only one page at a time</param>
+    /// <param name="maxInAll">the limit for all unpacked streams together; a caller that keeps only one page at a time
+    /// may raise it</param>
     public static PdfDocument Open(byte[] file, bool repairs, long maxInAll = MaxUnpackedBytes) =>
         PdfDocument.Open(
             file,

@@ -10,10 +10,12 @@ internal static class PdfText
 {
     private const long MaxUnpackedBytes = 512L * 1024 * 1024;
 
-    /// <summary>A smaller letter, as a share of its line's size, is the mark of a footnote.</summary>
+    /// <summary>A digit that is smaller than this share of its line's font size is a footnote mark.</summary>
     private const double SmallestLetter = 0.75;
 
-    /// <summary>A larger step between two lines, in usual steps, begins a paragraph.</summary>
+    /// <summary>
+    /// A line begins a paragraph if the spacing above it is more than this multiple of the usual line spacing.
+    /// </summary>
     private const double ParagraphStep = 1.2;
 
     private sealed record Line(double Baseline, List<Letter> Letters);

@@ -7,5 +7,5 @@ public sealed record TextPage(int Number, int? Total, IReadOnlyList<TextLine> Li
     public const int MaxPages = 1000;
 }
 
-/// <param name="BeginsParagraph">the layout sets it off from the line before</param>
+/// <param name="BeginsParagraph">the layout separates it from the line before</param>
 public sealed record TextLine(string Text, bool BeginsParagraph = false);

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Texts;
 /// <summary>Finds the format of a paragraph or a run in a Word file, which may come from its styles.</summary>
 internal sealed class WordFormats
 {
-    /// <summary>In a damaged file, styles may be based on each other in a circle.</summary>
+    /// <summary>In a damaged file, styles may be based on each other in a cycle.</summary>
     private const int MaxDepth = 20;
 
     private readonly Dictionary<string, Style> styles = [];

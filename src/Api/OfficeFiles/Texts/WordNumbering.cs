@@ -4,7 +4,8 @@ using DocumentFormat.OpenXml.Wordprocessing;
 namespace Procedures.Api.OfficeFiles.Texts;
 
 /// <summary>
-/// Counts the numbers that Word puts before paragraphs by itself (ISO 29500-1, 17.9). They are not in the paragraphs'
+/// Computes the numbers that Word puts before paragraphs automatically (ISO 29500-1, 17.9). They are not in the
+/// paragraphs'
 /// text, and the Open XML library only reads their definitions.
 /// </summary>
 internal sealed partial class WordNumbering(Numbering? numbering, WordFormats formats)
@@ -68,7 +69,7 @@ internal sealed partial class WordNumbering(Numbering? numbering, WordFormats fo
             else if (upper == level)
                 numbers[upper]++;
         }
-        // clauses may be counted through all chapters
+        // Restart the lower levels, unless they are set to continue: clauses may be numbered through all chapters.
         for (var lower = level + 1; lower < Levels; lower++)
             if (level < (list.LevelAt(lower)?.LevelRestart?.Val?.Value ?? lower))
                 numbers[lower] = null;

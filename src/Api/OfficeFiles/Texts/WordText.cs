@@ -10,7 +10,7 @@ namespace Procedures.Api.OfficeFiles.Texts;
 
 /// <summary>
 /// Reads a Word file as one line for each paragraph: with its tracked changes accepted, and without hidden or
-/// struck-out text. Its pages are those that Word has noted when it saved the file.
+/// struck-out text. It uses the page breaks that Word recorded when it saved the file.
 /// </summary>
 internal sealed partial class WordText
 {
@@ -76,7 +76,10 @@ internal sealed partial class WordText
         static TextLine ParagraphLine(string line) => new(line, BeginsParagraph: true);
     }
 
-    /// <summary>A text box is stored twice, the second time for older programs.</summary>
+    /// <summary>
+    /// False for text that a tracked change has deleted or moved away, and for the second copy of a text box, which
+    /// Word stores for older programs.
+    /// </summary>
     private static bool IsInFinalText(OpenXmlElement element) =>
         !element
             .Ancestors()

@@ -3,7 +3,7 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>A paragraph, or a table whose rows are made one by one: a long one is never whole in memory.</summary>
+/// <summary>A paragraph, or a table whose rows are made one by one: a long table is never fully in memory.</summary>
 internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.TableRow>? Rows = null)
 {
     public void WriteTo(OpenXmlWriter file)

@@ -30,7 +30,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
 
     public int LineWidth => lineWidth;
 
-    /// <param name="style">of paragraphs that have none of their own</param>
+    /// <param name="style">the style of paragraphs that have none of their own</param>
     public List<Block> ReadChildren(INode parent, string style)
     {
         var blocks = new List<Block>();

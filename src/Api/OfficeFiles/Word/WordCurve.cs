@@ -17,10 +17,10 @@ internal static class WordCurve
     /// <summary>English Metric Units (EMU) in a twentieth of a point.</summary>
     private const long PictureUnits = 635;
 
-    /// <summary>The pictures in the margins are numbered from 1.</summary>
+    /// <summary>The ids of curves start high, because the pictures in the margins are numbered from 1.</summary>
     private const uint FirstId = 1_000;
 
-    /// <summary>Null for any other picture.</summary>
+    /// <summary>Converts a sparkline to a paragraph. Returns null for any other picture.</summary>
     public static W.Paragraph? Read(IElement svg, string style)
     {
         var points = NumbersOf(svg.QuerySelector("polyline")?.GetAttribute("points")).Chunk(2).ToArray();

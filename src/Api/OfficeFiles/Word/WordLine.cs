@@ -9,7 +9,7 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>The text of one paragraph. White space is handled as in a browser: it collapses to one space, and is removed at both ends.</summary>
 internal sealed class WordLine
 {
-    /// <summary>Room for a figure that is written by hand.</summary>
+    /// <summary>The number of spaces that are left for a figure that is written by hand.</summary>
     private const int Gap = 8;
     private const char NoBreakSpace = '\u00a0';
 

@@ -5,7 +5,10 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>Carries the key and the recovery codes that a page has shown to its post, in a hidden field that only this installation can write and read.</summary>
+/// <summary>
+/// Keeps the authenticator key and the recovery codes that a page has shown, until the page's form is submitted. They
+/// travel in a hidden field that only this installation can write and read.
+/// </summary>
 public sealed class AuthenticatorOffers(IDataProtectionProvider protection)
 {
     private readonly IDataProtector protector = protection.CreateProtector("access.authenticator-offers");
@@ -18,7 +21,9 @@ public sealed class AuthenticatorOffers(IDataProtectionProvider protection)
         return protector.Protect(JsonSerializer.Serialize(content));
     }
 
-    /// <summary>Null if the offer is forged or another account's, or if the account has changed since.</summary>
+    /// <summary>
+    /// Returns null if the offer is forged or belongs to another account, or if the account has changed since.
+    /// </summary>
     public NewAuthenticator? Read(Account account, string offer)
     {
         var content = protector.UnprotectOrNull(offer) is { } json ? JsonSerializer.Deserialize<Content>(json) : null;

@@ -14,7 +14,8 @@ public sealed class BrowserSessions(Sessions sessions)
     private const string Scheme = CookieAuthenticationDefaults.AuthenticationScheme;
 
     /// <summary>Begins a session, and ends the one that this browser had.</summary>
-    /// <param name="isOwnDevice">null if no form has asked: the device then stays the account's own, if it was</param>
+    /// <param name="isOwnDevice">null if the form did not ask: the device then stays marked as this account's own
+    /// device, if it already was</param>
     public async Task SignInAsync(HttpContext http, Account account, SignInMethod method, bool? isOwnDevice = null)
     {
         isOwnDevice ??= await OwnerOfDeviceAsync(http) == account.UserName;
@@ -62,7 +63,7 @@ public sealed class BrowserSessions(Sessions sessions)
 
     private async Task EndAsync(HttpContext http)
     {
-        // The sign-in pages have no http.User, so the cookie itself is asked.
+        // The sign-in pages have no http.User, so the cookie is read directly.
         var user = (await http.AuthenticateAsync(Scheme)).Principal;
         if (user?.FindFirstValue(AccountClaims.Session) is { } session)
             await sessions.EndAsync(user.FindFirstValue(AccountClaims.Account)!, session);

@@ -8,8 +8,9 @@ using Procedures.Running;
 namespace Procedures.Api.Portal.Access;
 
 /// <summary>A challenge as a form carries it.</summary>
-/// <param name="Options">for the script</param>
-/// <param name="Sealed">for the form's post. Only this installation can write and read it</param>
+/// <param name="Options">the options that the page's script gives to the browser</param>
+/// <param name="Sealed">the protected challenge, which the form posts back. Only this installation can write and read
+/// it</param>
 public sealed record PasskeyForm(string Options, string Sealed);
 
 /// <summary>Gives pages their passkey challenges, and reads the answers that <c>PasskeyButton</c> posts.</summary>
@@ -58,7 +59,10 @@ public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider prot
         return new(content.Options, Instant.From(content.MadeAt));
     }
 
-    /// <summary>The caller chooses the Host header, so it never names the site. Without a public address, passkeys work only on this machine.</summary>
+    /// <summary>
+    /// The site's name never comes from the Host header, because the client controls that header. Without a public
+    /// address, passkeys work only on this machine.
+    /// </summary>
     private Uri SiteOf(HttpContext http) =>
         configuration["Public:Url"] is { Length: > 0 } address
             ? new(address)

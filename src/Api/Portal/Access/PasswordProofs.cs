@@ -6,7 +6,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>Carries the fact that a password was right to the form that asks for a code, in a hidden field that only this installation can write and read.</summary>
+/// <summary>
+/// Proves to the form that asks for a code that the password was already checked. The proof travels in a hidden field
+/// that only this installation can write and read.
+/// </summary>
 public sealed class PasswordProofs(IDataProtectionProvider protection, Logins logins, TimeProvider clock)
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(20);

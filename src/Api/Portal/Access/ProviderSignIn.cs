@@ -38,8 +38,11 @@ public static partial class ProviderSignIn
         }
     }
 
-    /// <summary>The sign-in has had a second factor if its id_token says so, or if the operator vouches for every sign-in at the provider.</summary>
-    /// <param name="idToken">it has been validated</param>
+    /// <summary>
+    /// The sign-in has had a second factor if its id_token says so, or if the setting
+    /// OpenIdConnect:RequiresSecondFactor says that the provider always requires one.
+    /// </summary>
+    /// <param name="idToken">an id_token that has already been validated</param>
     public static SignInMethod MethodOf(string idToken, IConfiguration configuration)
     {
         var hasSecondFactor =

@@ -14,7 +14,7 @@ public sealed record ProvenCode(Account Account, string Address);
 
 /// <summary>
 /// Sends a code and checks it. The form carries the code in a ticket that only this installation can read, so no host stores it.
-/// A name without an account or without an address gets a ticket too, and no code matches it.
+/// A user name without an account or an address also gets a ticket, but no code is accepted for it.
 /// </summary>
 public sealed class SentCodes(
     IDataProtectionProvider protection,
@@ -59,7 +59,7 @@ public sealed class SentCodes(
         return Send(userName, MayRecover(account) ? account : null, newAddress: null);
     }
 
-    /// <summary>The caller has checked that this is the owner.</summary>
+    /// <summary>The caller must first check that the user owns the account.</summary>
     public Result<string> SendForAddress(HttpContext http, Account account, string address) =>
         throttle.MaySendCode(account.UserName, ClientNetwork.GetKey(http.Connection.RemoteIpAddress))
             ? Send(account.UserName, account, address)

@@ -2,7 +2,10 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>Names the origin of a request well enough for people to recognise their own. The User-Agent header itself is not stored.</summary>
+/// <summary>
+/// Describes the device and IP address of a request, so that people can recognise their own sign-ins. The User-Agent
+/// header itself is not stored.
+/// </summary>
 public static class SignInOrigins
 {
     // The first match counts: Edge also calls itself Chrome, and Chrome also calls itself Safari.

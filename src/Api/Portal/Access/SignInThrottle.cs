@@ -20,10 +20,15 @@ public sealed class SignInThrottle : IDisposable
     public const int MaxFromOnePlace = 5,
         MaxFromUnknownPlaces = 300;
 
-    /// <summary>Wrong codes in an hour. Six digits are easier to guess than a password, so all known browsers share one count, and all other places another.</summary>
+    /// <summary>
+    /// The limit of wrong codes per hour. Six digits are easier to guess than a password, so all known browsers share
+    /// one count, and all other places another.
+    /// </summary>
     public const int MaxCodes = 10;
 
-    /// <summary>Codes by email or phone in an hour. A whole commune may share one network address.</summary>
+    /// <summary>
+    /// The limits of codes sent by email or phone per hour. A whole commune may share one network address.
+    /// </summary>
     public const int MaxSentToAccount = 5,
         MaxSentFromNetwork = 60;
 
@@ -62,7 +67,7 @@ public sealed class SignInThrottle : IDisposable
 
     public bool AreCodesLockedOut(string account, SignInPlace place) => IsSpent(codes, (account, place.IsKnown));
 
-    /// <summary>A code of the second factor was wrong.</summary>
+    /// <summary>Counts a wrong second-factor code.</summary>
     public void RecordCodeFailure(string account, SignInPlace place) =>
         codes.AttemptAcquire((account, place.IsKnown)).Dispose();
 

@@ -7,10 +7,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <param name="Account">null unless everything that was asked for is right</param>
+/// <param name="Account">null unless all required credentials are correct</param>
 public sealed record SignInResult(Account? Account, Refusal? Refusal = null)
 {
-    /// <summary>The password was right and the form must ask for the code. It sends this back with it.</summary>
+    /// <summary>
+    /// Set if the password was right and the form must ask for the code. The form posts this value back with the code.
+    /// </summary>
     public string? Proof { get; init; }
     public bool UsedRecoveryCode { get; init; }
 }
@@ -110,7 +112,7 @@ public sealed class SignIns(
         account.SecondFactor is null ? SecondFactors.WrongCode : (await CheckCodeAsync(http, account, code)).Refusal;
 
     /// <summary>Counts a wrong old password before a change of the password, so that a stolen session cannot guess it.</summary>
-    /// <returns>the refusal once there were too many</returns>
+    /// <returns>a refusal after too many wrong guesses, otherwise null</returns>
     public async Task<Refusal?> LimitGuessesAsync(HttpContext http, Viewer viewer, string oldPassword)
     {
         var result = await ConfirmPasswordAsync(http, viewer, oldPassword);

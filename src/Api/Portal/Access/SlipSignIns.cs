@@ -24,7 +24,7 @@ public sealed class SlipSignIns(
     /// <summary>Uses nothing up and stores nothing, because chats and mail scanners open links too.</summary>
     public async Task<Result<ValidSlip>> CheckAsync(HttpContext http, string slip)
     {
-        // no user name has a space
+        // a user name cannot contain a space, so this key never equals the key of an account
         var counted = $"slip {SlipLinks.PersonOf(slip)}";
         var place = new SignInPlace(ClientNetwork.GetKey(http.Connection.RemoteIpAddress), IsKnown: false);
         if (throttle.IsLockedOut(counted, place))

@@ -23,7 +23,10 @@ internal sealed record CaseActionForm(
     /// <summary>The act cannot be undone, so the input is shown for confirmation first.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>An event of a request happens today, and is named by its button. Only the return of an answer needs a reason.</summary>
+    /// <summary>
+    /// Adapts the form to an event of a request. The event is dated today, and its name is the title and the button.
+    /// Only returning an answer needs a reason.
+    /// </summary>
     public CaseActionForm ForRequest(InterruptView interrupt) =>
         this with
         {

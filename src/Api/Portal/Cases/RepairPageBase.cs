@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Cases;
 
-/// <summary>A page about one fault of a case. It leads back to the case when the fault is gone.</summary>
+/// <summary>A page about one fault of a case. It redirects to the case if the fault no longer exists.</summary>
 public abstract class RepairPageBase : PortalPage
 {
     [Parameter]

@@ -4,7 +4,7 @@ using Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 
 namespace Procedures.Api.Portal.Designing;
 
-/// <summary>Lines of text in SVG. It is written in C#, because Razor takes the tag "text" for its own.</summary>
+/// <summary>Lines of text in SVG. It is written in C#, because Razor reserves the tag "text".</summary>
 public sealed class SvgText : ComponentBase
 {
     private const int Baseline = 11;

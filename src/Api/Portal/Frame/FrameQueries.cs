@@ -2,13 +2,13 @@ using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Portal.Frame;
 
-/// <summary>What the frame of every page shows: whose page it is, and through which posts.</summary>
+/// <summary>What the frame of every page shows: the viewer's organisation, name, posts and menu.</summary>
 public sealed record FrameView(string Organisation, string Name, IReadOnlyList<string> Posts, ViewerMenu Menu)
 {
     /// <summary>The first post, without its organisation.</summary>
     public string? Role { get; init; }
 
-    /// <summary>Signing out then needs a warning.</summary>
+    /// <summary>A viewer without a password gets a warning before signing out.</summary>
     public bool HasNoPassword { get; init; }
 }
 

@@ -39,7 +39,9 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
         ["/administration", "/designer", "/rules", "/regulations"]
     );
 
-    /// <summary>A long menu gives these up, in this order. My tasks, Cases and the unit's page link to them.</summary>
+    /// <summary>
+    /// A menu that is too long drops these entries, in this order. My tasks, Cases and the unit's page link to them.
+    /// </summary>
     private static readonly MenuEntry[] Dispensable = [Campaigns, NewCase, Papers];
 
     /// <summary>The entries of a phone's bottom bar. If not all fit, its last place opens the rest.</summary>
@@ -52,7 +54,9 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
         return new([.. entries.Except(dropped)]);
     }
 
-    /// <summary>The entry of a page. Of two entries that cover it, the one with the longer address has it.</summary>
+    /// <summary>
+    /// Returns the menu entry of a page. If several entries cover it, the one with the longest address wins.
+    /// </summary>
     public MenuEntry? EntryOf(string path) =>
         Entries.Where(entry => entry.Covers(path)).MaxBy(entry => entry.Address.Length);
 

@@ -7,13 +7,15 @@ namespace Procedures.Api.Portal.Papers;
 /// <summary>Reads what a form holds for the free passages and the blanks of papers.</summary>
 internal static class PostedPassages
 {
-    /// <summary>The prefix of an input that holds the words of a passage or a blank.</summary>
+    /// <summary>The prefix of an input that holds the text of a passage or a blank.</summary>
     public const string TextPrefix = "passage.";
 
-    /// <summary>The prefix of an input that holds the template's words for a passage.</summary>
+    /// <summary>The prefix of an input that holds the template's text for a passage.</summary>
     public const string DefaultTextPrefix = "standard.";
 
-    /// <summary>The prefix of a blank whose words go into a field of the step, so that later steps can use them.</summary>
+    /// <summary>
+    /// The prefix of a blank whose text goes into a field of the step, so that later steps can use them.
+    /// </summary>
     public const string FieldPrefix = "fill.";
 
     /// <summary>The input that names the blanks to which the tick "leave blank" applies.</summary>
@@ -21,7 +23,10 @@ internal static class PostedPassages
 
     public const string LeaveBlank = "leaveBlank";
 
-    /// <summary>A passage that is empty or has the template's words is not kept. One that the form does not have stays as it is.</summary>
+    /// <summary>
+    /// Applies the form to the stored passages. A passage that is empty or equals the template's text is removed. A
+    /// passage that is not in the form stays unchanged.
+    /// </summary>
     public static Dictionary<string, string> Read(IReadOnlyDictionary<string, string> before, IFormCollection form)
     {
         var passages = before.ToDictionary();
@@ -42,7 +47,10 @@ internal static class PostedPassages
         return passages;
     }
 
-    /// <summary>Returns the fields that the form has as blanks, each with its words; null if it was left empty.</summary>
+    /// <summary>
+    /// Returns the fields that the form has as blanks, each with its text. The text is null if the blank was left
+    /// empty.
+    /// </summary>
     public static IEnumerable<(string Field, string? Words)> FieldsIn(
         IFormCollection form,
         IEnumerable<FieldView> fields

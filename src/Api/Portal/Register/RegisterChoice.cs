@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Portal.Register;
 
 /// <summary>One way to edit the entry of a member or an organisation.</summary>
-/// <param name="Act">as <see cref="RegisterForm"/> names it</param>
+/// <param name="Act">the name of the action in <see cref="RegisterForm"/></param>
 public sealed record RegisterChoice(string Act, Text Title, Text Help)
 {
     private static readonly RegisterChoice Change = new(
@@ -64,7 +64,7 @@ public sealed record RegisterChoice(string Act, Text Title, Text Help)
         ),
     ];
 
-    /// <summary>The ways to put right what the register wrongly says about a person.</summary>
+    /// <summary>The actions that fix a mistake in a person's register entry.</summary>
     /// <param name="days">the day of the person's last event of each kind</param>
     internal static IEnumerable<RegisterChoice> Amendments(IReadOnlyDictionary<MemberEvent, DateOnly> days)
     {

@@ -17,7 +17,7 @@ public abstract class StatisticsPageBase : PortalPage
     [Inject]
     internal ProcedureQueries Catalogue { get; set; } = default!;
 
-    /// <summary>It is about the first procedure if the URL names none.</summary>
+    /// <summary>The report in the URL. If the URL names no procedure, the first one is used.</summary>
     private protected ReportQuery Query
     {
         get => field ??= ReadQuery();

@@ -4,8 +4,8 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Access;
 
-/// <summary>What an act would change, in the words that the second person reads.</summary>
-/// <param name="Place">the second person holds a post here or above</param>
+/// <summary>Describes to the approver what an action would change.</summary>
+/// <param name="Place">the approver must hold a post here or above</param>
 /// <param name="Concerned">the people whose account, post or address changes; they are notified and cannot approve it</param>
 public sealed record AccessChange(
     Text Title,
@@ -17,7 +17,7 @@ public sealed record AccessChange(
     /// <summary>A hash of content that the lines only sum up, such as a workflow.</summary>
     public string? Fingerprint { get; init; }
 
-    /// <summary>Where each person concerned will work. Null if their present posts say so.</summary>
+    /// <summary>Where each person concerned will work. Null if their current posts already show where.</summary>
     public IReadOnlyList<OrganisationId>? Workplaces { get; init; }
 
     public string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);

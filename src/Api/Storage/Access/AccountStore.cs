@@ -29,7 +29,8 @@ public sealed record Account(
     public SecondFactor? SecondFactor { get; init; }
 
     /// <summary>
-    /// Until when, in real time, the password alone adds a first factor that counts. It is stored in the column of
+    /// Until this real time, the owner can add a first factor with only the password, and needs no confirmation. It is
+    /// stored in the column of
     /// <see cref="OneTimeUntil"/>, because an account never has both.
     /// </summary>
     public Instant? FirstFactorUntil { get; init; }
@@ -61,19 +62,28 @@ public sealed record Account(
             Stamp = Credentials.NewStamp(),
         };
 
-    /// <summary>The owner has just shown more than a password: a one-time password, or their voice to whoever confirms them.</summary>
+    /// <summary>
+    /// Opens the time window for adding a first factor. The owner has just proved their identity with more than a
+    /// password: they used a one-time password, or spoke to the person who confirms the account.
+    /// </summary>
     public Account VouchedFor(Instant now) => this with { FirstFactorUntil = now + FirstFactorTime };
 
     public bool WasVouchedForWithin(TimeSpan time, Instant now) => now + FirstFactorTime < FirstFactorUntil + time;
 
-    /// <summary>Whoever runs the mail server or the gateway could read the code of a recovery, but has no second factor.</summary>
+    /// <summary>
+    /// After a recovery, an account without a second factor becomes unconfirmed. Whoever runs the mail server or the
+    /// gateway could read the recovery code, but would not have the second factor.
+    /// </summary>
     public Account Recovered() =>
         this with
         {
             Unconfirmed = Unconfirmed ?? (SecondFactor is null ? new(SeenBy: null) : null),
         };
 
-    /// <summary>The password alone adds the first factor. Unless that is expected now, it may be a thief's, and must be confirmed.</summary>
+    /// <summary>
+    /// Records that the first factor was added with only the password. Outside the time window for this, a thief may
+    /// have added it, so the account must be confirmed.
+    /// </summary>
     public Account WithFirstFactor(Instant now) =>
         now < FirstFactorUntil
             ? this with

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Access;
 
 /// <summary>
 /// A table whose rows are only ever added. The hash of a row covers its values and the hash of the row before it.
-/// A counter gives the rows their numbers, so rows that are missing at the end show too.
+/// A counter gives the rows their numbers, so missing rows at the end are detected too.
 /// </summary>
 internal sealed class ChainedLog
 {
@@ -48,7 +48,10 @@ internal sealed class ChainedLog
 
     public string Table { get; }
 
-    /// <summary>The columns that Database:Key encrypts. The hash covers their plain text, so it outlasts a change of the key.</summary>
+    /// <summary>
+    /// The columns that Database:Key encrypts. The hash covers their plain text, so it stays valid when the key
+    /// changes.
+    /// </summary>
     public string[] Encrypted { get; init; } = [];
 
     /// <summary>Returns the first of the numbers. Other writers wait until this transaction ends.</summary>

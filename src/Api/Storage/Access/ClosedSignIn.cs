@@ -3,7 +3,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>
-/// After a restore that cannot know who was locked out since its backup, nobody gets in until the operator has named those accounts.
+/// Blocks all sign-ins after a restore that cannot know which accounts were locked since the backup. Sign-in opens
+/// again when the operator has named those accounts.
 /// </summary>
 [Singleton]
 public sealed class ClosedSignIn(SettingStore settings)

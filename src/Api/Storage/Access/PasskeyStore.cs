@@ -17,7 +17,10 @@ public sealed record Passkey(
     Instant AddedAt
 )
 {
-    /// <summary>When the last challenge that it answered was made. No earlier challenge is accepted, so an answer works once.</summary>
+    /// <summary>
+    /// The creation time of the last challenge that it answered. No earlier challenge is accepted, so an answer works
+    /// once.
+    /// </summary>
     public required Instant ChallengedAt { get; init; }
 
     /// <summary>In base64url. Null for a passkey whose user handle is the person's number.</summary>

@@ -41,7 +41,7 @@ public sealed record Session
     /// <summary>The last request of a browser, to the minute.</summary>
     public required Instant SeenAt { get; init; }
 
-    /// <summary>The session ends then. Only use on the owner's own device moves it.</summary>
+    /// <summary>When the session ends. Activity extends it only on the owner's own device.</summary>
     public required Instant EndsAt { get; init; }
     public required SignInOrigin Origin { get; init; }
 
@@ -51,7 +51,7 @@ public sealed record Session
     /// <summary>The owner has marked the device as their own. The session then outlasts the idle time, but only for ordinary work.</summary>
     public bool IsOwnDevice { get; init; }
 
-    /// <summary>The user has shown a second factor, at the sign-in or later.</summary>
+    /// <summary>The user has verified a second factor, at the sign-in or later.</summary>
     public bool HasSecondFactor { get; init; }
 
     /// <summary>The id of the passkey that was first used or added in this session.</summary>

@@ -12,7 +12,9 @@ public sealed record Unconfirmed(PersonId? SeenBy)
     /// <summary>When the present password was chosen, in real time.</summary>
     public Instant? ChosenAt { get; init; }
 
-    /// <summary>When the password alone added the first factor, in real time. That factor opens nothing yet.</summary>
+    /// <summary>
+    /// When the first factor was added with only the password, in real time. That factor gives no access yet.
+    /// </summary>
     public Instant? FactorAddedAt { get; init; }
 
     internal string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);

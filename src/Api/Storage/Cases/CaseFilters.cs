@@ -26,8 +26,8 @@ internal static class CaseFilters
         Statuses.Select(status => rows.NewestIn(status, count)).Aggregate(Queryable.Concat);
 
     /// <summary>
-    /// With "equals" in place of a range, PostgreSQL may read the index of days instead.
-    /// It then passes every newer case of all other procedures.
+    /// The status is written as a range on purpose. With "equals", PostgreSQL may use the index of opening days
+    /// instead. It then scans every newer case of all other procedures.
     /// </summary>
     private static IQueryable<CaseRow> NewestIn(this IQueryable<CaseRow> rows, CaseStatus status, int count) =>
         rows.Where(row => row.Status >= EF.Constant(status) && row.Status <= EF.Constant(status))
@@ -94,7 +94,7 @@ internal static class CaseFilters
             : rows.WithWords(words, row => row.Search, whole: false);
     }
 
-    /// <summary>Matches the cases about a person. A restricted one names only the alias.</summary>
+    /// <summary>Matches the cases about a person. A restricted case stores only the person's alias.</summary>
     public static Expression<Func<CaseRow, bool>> About(PersonId person, DataCipher cipher)
     {
         var alias = cipher.AliasOf(person);
@@ -115,7 +115,7 @@ internal static class CaseFilters
         {
             null => rows,
             var places when search.HasFewPlaces => rows.Where(row => EF.Parameter(places).Contains(row.UnitPath)),
-            // Not by the index of units: the newest cases are read until a page is full.
+            // This avoids the index of units: the newest cases are read until a page is full.
             // PostgreSQL looks a row up in a hash of the places only if they are a subquery inside an "or".
             var places => rows.Where(row =>
                 EF.Parameter(places).Select(path => path + "").Contains(row.UnitPath) || row.Version < 0

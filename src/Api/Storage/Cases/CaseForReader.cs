@@ -82,7 +82,10 @@ internal sealed class CaseForReader
             return found;
         });
 
-    /// <summary>Caches the ordinary cases among these. The others are left to <see cref="ReadAsync"/>, which checks the circle.</summary>
+    /// <summary>
+    /// Caches the ordinary cases among these. The others are left to <see cref="ReadAsync"/>, which checks the access
+    /// list.
+    /// </summary>
     public static async Task ReadAheadAsync(IDatabase database, ReadScope scope, IEnumerable<CaseId> ids)
     {
         var found = ids.Distinct().ToDictionary(id => id, _ => new CaseForReader());

@@ -77,10 +77,10 @@ public sealed record OpenStep(string Step, DateOnly? Due, bool Statutory)
 /// <param name="Next">cursor of the next page; null on the last</param>
 public sealed record CaseListing(ImmutableArray<CaseListRow> Items, string? Next);
 
-/// <param name="BrokenAt">the first entry that does not fit; null when the chain is whole</param>
+/// <param name="BrokenAt">the first entry that fails the check; null when the chain is intact</param>
 public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 
-/// <summary>Reads cases through the gate.</summary>
+/// <summary>Reads cases through the access filter.</summary>
 [Singleton]
 public sealed class CaseStore(
     IDatabase database,
@@ -103,7 +103,7 @@ public sealed class CaseStore(
     /// <summary>Returns the case, or null if it does not exist or the reader may not see it.</summary>
     public async Task<FoundCase?> FindAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
     {
-        // the reader's acts in this same request count: whoever opens a case is in its circle from that moment on
+        // use the current time: a reader who opened the case in this same request has access from that moment on
         if (scope.Now < clock.Now)
             scope = scope with { Now = clock.Now };
         if (await CaseForReader.ReadAsync(database, scope, id, cancel) is not { UnitPath: { } unitPath } stored)
@@ -236,7 +236,9 @@ public sealed class CaseStore(
         return shown;
     }
 
-    /// <summary>Returns which of these cases the reader may see, and in which the reader knows the secret steps.</summary>
+    /// <summary>
+    /// Returns which of these cases the reader may see, and in which the reader may also see the secret steps.
+    /// </summary>
     public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> VisibilityAsync(
         ReadScope scope,
         IReadOnlyCollection<CaseId> ids,
@@ -276,7 +278,7 @@ public sealed class CaseStore(
         if (command.By.Person is not { } person || !command.FitsIn(@case))
             return null;
         ReadScope Scope() => ReadScope.Create(person, current.Directory, now.Day) with { Now = now };
-        // for somebody outside an explicit circle, the engine needs to know only that they are outside
+        // for somebody who is not on the access list, the engine needs to know only that they have no access
         if (@case.Circle is not null)
             return
                 CaseVisibility.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
@@ -298,7 +300,9 @@ public sealed class CaseStore(
         return hasSecretWork ? null : visibleCase;
     }
 
-    /// <summary>Reads at once what a page is about to ask <see cref="WorkItemAsync"/> for, item by item.</summary>
+    /// <summary>
+    /// Preloads in one batch the tasks that a page will then read one by one with <see cref="WorkItemAsync"/>.
+    /// </summary>
     public Task ReadAheadAsync(ReadScope scope, IReadOnlyCollection<WorkItemKey> items) =>
         items.Count > 1 && PageReads.AreCached
             ? Task.WhenAll(
@@ -415,7 +419,7 @@ public sealed class CaseStore(
                 .InAnyStatus(db is SqliteDb && isOfWholeProvince && filter.Search.Period is null);
         if (filter.Status is { } status)
             rows = rows.Where(row => row.Status == status);
-        // said again as a constant, so that the index without the running cases is used
+        // repeat the condition as a constant, so that the database uses the index that omits running cases
         if (isOfWholeProvince && filter.Status is not (null or CaseStatus.Running))
             rows = rows.Where(row => row.Status != CaseStatus.Running);
         if (filter.Outcome is { } outcome)

@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <param name="Late">true: past their day; false: not yet; null: all</param>
+/// <param name="Late">true: overdue; false: not overdue; null: all</param>
 /// <param name="Today">the day of the case clock</param>
 public sealed record DeadlineFilter(
     OrganisationId? Organisation = null,
@@ -31,7 +31,9 @@ public sealed record DeadlineListRow(CaseId Case, string Procedure, int Deadline
 
 public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, string? Next);
 
-/// <summary>Reads open deadlines through the gate. Waits and scheduled emails do not count as deadlines.</summary>
+/// <summary>
+/// Reads open deadlines through the access filter. Waits and scheduled emails do not count as deadlines.
+/// </summary>
 [Singleton]
 public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {

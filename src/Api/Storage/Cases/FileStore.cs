@@ -164,7 +164,8 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         );
 
     /// <summary>
-    /// Returns the names of a case's files by id. The caller must show only the names of files that the reader has seen through the gate.
+    /// Returns the names of a case's files by id. The caller must show only the names of files that the reader has seen
+    /// through the access filter.
     /// </summary>
     public async Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case, CancellationToken cancel = default)
     {
@@ -172,7 +173,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         return names.ToDictionary();
     }
 
-    /// <summary>Writes the content, part by part. Ask <see cref="FindAsync"/> first.</summary>
+    /// <summary>Writes the content, part by part. Check access with <see cref="FindAsync"/> first.</summary>
     public async Task CopyToAsync(StoredFile file, Stream to, CancellationToken cancel = default)
     {
         for (long sent = 0, number = 0; sent < file.Size; number++)
@@ -221,7 +222,7 @@ public static class FileTypes
 
     public const string Any = "application/octet-stream";
 
-    /// <summary>Scanners write a few bytes before the mark of a PDF; readers look for it this far.</summary>
+    /// <summary>Scanners write a few bytes before the PDF header. PDF readers search this many bytes for it.</summary>
     private const int BeforePdf = 1024;
     private const int MaxNameLength = 150;
 
@@ -236,7 +237,8 @@ public static class FileTypes
     };
 
     /// <summary>
-    /// Appends the ending of the file's real type, unless the name has it. A computer opens a download by its ending, and a script can
+    /// Appends the extension of the file's real type, unless the name has it. A computer opens a download by its
+    /// extension, and a script can
     /// begin like a PDF.
     /// </summary>
     public static string WithExtension(string name, string type)

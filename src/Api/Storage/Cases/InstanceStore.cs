@@ -32,7 +32,9 @@ public sealed record InstanceRow(
     Instant UpdatedAt
 );
 
-/// <summary>Lists cases page by page for those who maintain the procedures. It uses the same gate as every list.</summary>
+/// <summary>
+/// Lists cases page by page for those who maintain the procedures. It uses the same access filter as every list.
+/// </summary>
 [Singleton]
 public sealed class InstanceStore(IDatabase database)
 {

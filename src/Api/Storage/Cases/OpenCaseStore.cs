@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Cases;
 /// <param name="Person">null: it is about its organisation</param>
 public readonly record struct OpenCaseNumber(PersonId? Person, OrganisationId Organisation, string Number);
 
-/// <param name="RunningVersion">null: it does not run</param>
+/// <param name="RunningVersion">null if the case is not running</param>
 public sealed record KnownCase(
     string Procedure,
     OrganisationId Organisation,

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Cases;
 
 /// <summary>
 /// The search index has no words of restricted cases, and with Database:Key SQL cannot read them.
-/// A reader knows few of these cases, so the program searches them.
+/// A reader has access to few of these cases, so they are searched in memory.
 /// </summary>
 internal static class RestrictedWords
 {
@@ -37,7 +37,10 @@ internal static class RestrictedWords
             SearchPatterns.MatchBeginnings(query, words)
         );
 
-    /// <summary>The same, where the search index has narrowed down the ordinary cases.</summary>
+    /// <summary>
+    /// Keeps the cases in which every word of the query begins a word. The search index has already narrowed down the
+    /// ordinary cases.
+    /// </summary>
     public static async Task<IQueryable<CaseRow>> BeginningAmongAsync(
         this IQueryable<CaseRow> rows,
         ProceduresDb db,

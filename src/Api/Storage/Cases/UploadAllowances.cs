@@ -3,7 +3,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>Limits one person's uploads: a day's scans at once, and then the pace of somebody working at a scanner.</summary>
+/// <summary>
+/// Limits one person's uploads. They can send a day's scans at once, and after that as fast as somebody works at a
+/// scanner.
+/// </summary>
 [Singleton]
 public sealed class UploadAllowances : IDisposable
 {

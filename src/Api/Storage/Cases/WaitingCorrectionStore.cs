@@ -17,7 +17,9 @@ public sealed class WaitingCorrectionStore(IDatabase database)
         "select distinct case_id from waiting_corrections where person = $1:int order by case_id"
     );
 
-    /// <summary>The cases in which somebody is asked. The caller reads each of them through the gate.</summary>
+    /// <summary>
+    /// The cases in which somebody is asked. The caller reads each of them through the access filter.
+    /// </summary>
     public Task<List<CaseId>> CasesOfAsync(PersonId officer) =>
         database.ListAsync(Read.With(officer), row => row.Case(0));
 

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>A question in somebody's inbox, without its words.</summary>
+/// <summary>A question in somebody's inbox, without its text.</summary>
 public sealed record WaitingQuestion(
     CaseId Case,
     string Id,
@@ -43,7 +43,9 @@ public sealed class WaitingQuestionStore(IDatabase database)
         """
     );
 
-    /// <summary>Returns the person's questions, the oldest first. The caller reads each case through the gate.</summary>
+    /// <summary>
+    /// Returns the person's questions, the oldest first. The caller reads each case through the access filter.
+    /// </summary>
     public Task<List<WaitingQuestion>> ListAsync(PersonId person) =>
         database.ListAsync(Read.With(person), row => new WaitingQuestion(
             row.Case(0),

@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>A case as a calendar needs it, or several alike.</summary>
+/// <summary>The data that a calendar needs of one case, or of a group of similar cases.</summary>
 public sealed record YearCase(string Procedure, OrganisationId Organisation, string? Period, string? Outcome)
 {
     /// <summary>Null if the row only counts cases.</summary>
@@ -28,7 +28,9 @@ public sealed record YearCase(string Procedure, OrganisationId Organisation, str
     public DateOnly? Due { get; init; }
 }
 
-/// <summary>Reads the cases of a unit's year through the gate. Nothing restricted is read, whoever asks.</summary>
+/// <summary>
+/// Reads the cases of a unit's year through the access filter. Nothing restricted is read, whoever asks.
+/// </summary>
 [Singleton]
 public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referenceData)
 {
@@ -45,7 +47,7 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
     {
         await using var db = database.Open();
         var first = Instant.StartOf(since);
-        // a day that simply comes, such as the end of a probation, is no deadline
+        // a span that ends automatically, such as a probation, is not a deadline
         string[] watched = [.. referenceData.Current.Definitions.AutomaticSpans];
         var cases = withBelow ? Within(db, scope, path) : Unrestricted(db, scope).Where(row => row.UnitPath == path);
         return await cases

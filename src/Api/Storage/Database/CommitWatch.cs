@@ -9,7 +9,10 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class CommitWatch : IDisposable
 {
-    /// <summary>The server's function that warns. The warning has no code of its own, and its text may be translated.</summary>
+    /// <summary>
+    /// The PostgreSQL function that sends the warning. The warning has no code of its own, and its text may be
+    /// translated.
+    /// </summary>
     private const string WaitForStandby = "SyncRepWaitForLSN";
 
     private readonly NpgsqlConnection connection;

@@ -5,7 +5,7 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// A parameter whose stored form depends on Database:Key. The store computes it with its <see cref="DataCipher"/> when it binds the statement.
-/// A statement that <see cref="Statement.PutsRow"/> is not joined with others if it has one.
+/// A statement that <see cref="Statement.PutsRow"/> is not merged with others if it has such a parameter.
 /// </summary>
 internal sealed class Concealed(Func<DataCipher, object?> store)
 {
@@ -23,7 +23,7 @@ internal sealed class Concealed(Func<DataCipher, object?> store)
     public static Concealed SubjectKey(string procedure, byte[] key) =>
         new(cipher => cipher.EncryptRepeatably(key, procedure));
 
-    /// <summary>A text that a statement compares.</summary>
+    /// <summary>A text that SQL must compare, so equal texts get equal stored values.</summary>
     public static Concealed Repeatable(string plain) => new(cipher => cipher.EncryptRepeatably(plain));
 
     /// <summary>The cause of a row of a member's history. "case/entry" would tell whom that case is about.</summary>
@@ -41,7 +41,7 @@ internal sealed class Concealed(Func<DataCipher, object?> store)
     public static string? StateFor(DataCipher cipher, string? state) =>
         cipher.IsOn && state == MemberStates.Expelled ? MemberStates.Out : state;
 
-    /// <summary>Any other value stays as it is.</summary>
+    /// <summary>Returns the stored form of a concealed value. Any other value stays as it is.</summary>
     public static object? Stored(object? value, DataCipher cipher) =>
         value is Concealed concealed ? concealed.For(cipher) : value;
 

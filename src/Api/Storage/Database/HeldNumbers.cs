@@ -5,7 +5,8 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Keeps the table of numbers that only one person may have: member numbers, cards and badges. Whatever changes such a number commits these
-/// calls with the change. Commands read first, to refuse in plain words, and the table's key decides a race.
+/// calls with the change. Commands check first, so that they can refuse with a clear message. The table's key decides a
+/// race.
 /// </summary>
 internal static class HeldNumbers
 {
@@ -14,7 +15,7 @@ internal static class HeldNumbers
     private const string Insert = "insert into held_numbers (kind, number, sharer, person)";
 
     // The records whose numbers are held. A later card takes the place of an earlier one.
-    // The empty text makes the database look them up by person, not by kind.
+    // Appending '' makes the database look them up by person, not by kind.
     private static readonly string HeldRecords = $"""
         select distinct r.kind, r.number, r.person from records r
         where r.kind || '' in ('{RecordKinds.Card}', '{RecordKinds.Badge}') and r.number <> '' and r.person is not null and {Counts(

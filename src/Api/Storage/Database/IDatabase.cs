@@ -30,7 +30,7 @@ public interface IDatabase
     /// </summary>
     Task<T> ConfirmedAsync<T>(Func<Task<T>> act) => act();
 
-    /// <summary>Takes some seconds if the standby does not answer.</summary>
+    /// <summary>Returns the state of replication. It takes some seconds if the standby does not answer.</summary>
     Task<Replication> ReplicationAsync() => Task.FromResult(Replication.None);
 
     /// <summary>Reads, in one round trip where the database can.</summary>

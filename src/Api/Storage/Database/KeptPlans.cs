@@ -1,7 +1,8 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Carries out <see cref="Statement.KeepsPlan"/>. PostgreSQL has this only as a setting of the session, so a batch switches it on and off
+/// Implements <see cref="Statement.KeepsPlan"/>. PostgreSQL has this only as a setting of the session, so a batch
+/// switches it on and off
 /// again. A batch that fails is rolled back with the setting.
 /// </summary>
 internal static class KeptPlans

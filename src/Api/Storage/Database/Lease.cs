@@ -33,7 +33,9 @@ public sealed class Lease<TKey> : IAsyncDisposable
     /// <summary>Whether the last renewal still found the row.</summary>
     internal bool HasKept(TKey key) => held.Contains(key);
 
-    /// <summary>Ask before each thing that cannot be undone. After a pause of this host, another one may have the row.</summary>
+    /// <summary>
+    /// Call this before each action that cannot be undone. After a pause of this host, another one may have the row.
+    /// </summary>
     public async Task<bool> HoldsAsync(TKey key)
     {
         await RenewAsync();

@@ -27,13 +27,14 @@ internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDi
             and (wait_event = 'ClientRead' or wait_event = 'ClientWrite' and backend_xid is not null)
         """;
 
-    // The host's waiting sessions go too. Otherwise each of them would get the lock in turn, and be silent as long.
+    // The same host's waiting sessions are ended too. Otherwise each of them would get the lock in turn, and block
+    // others just as long.
     private const string End = $"""
         select pg_terminate_backend(pid) from pg_stat_activity activity
         where {Ours} and application_name = $2 and (pid = $1 or wait_event_type = 'Lock')
         """;
 
-    // The waiting steps may hold every connection of the store.
+    // A separate pool, because the waiting steps may hold every connection of the store.
     private readonly NpgsqlDataSource source = NpgsqlDataSource.Create(PostgresSettings.ForLockWatch(connectionString));
 
     private Dictionary<Silence, int> silentChecks = [];

@@ -26,7 +26,7 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
     public bool KeepsPlan { get; init; }
 
     /// <summary>Returns the queries for these keys, or none if there are no keys.</summary>
-    /// <param name="values">of the other parameters</param>
+    /// <param name="values">the values of the other parameters</param>
     public IEnumerable<Query> BuildQueries<T>(IEnumerable<T> keys, Action<Row> onRow, params object?[] values) =>
         Calls(keys, values).Select(call => new Query(call, onRow));
 

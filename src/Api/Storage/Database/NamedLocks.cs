@@ -2,7 +2,8 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Runs work of the same name one at a time across all hosts. It is for rules over many cases, which the version of a single case cannot
-/// guard. Code that holds a lock must not ask the same instance for a second one. If a silent host loses its lock, the work's further writes fail.
+/// guard. Code that holds a lock must not ask the same instance for a second one. If an unresponsive host loses its
+/// lock, the work's further writes fail.
 /// </summary>
 /// <param name="atOnce">only a few, because each may hold a connection; names that share a semaphore merely wait for each other</param>
 [Singleton]

@@ -10,7 +10,7 @@ public static class PageReads
 {
     private static readonly AsyncLocal<Request?> Current = new();
 
-    /// <summary>Reading ahead pays only while this is true.</summary>
+    /// <summary>Reading ahead is useful only while this is true.</summary>
     public static bool AreCached => Current.Value?.Caches is not null;
 
     /// <summary>Null outside a page's renderer, such as in background work that the page has started.</summary>

@@ -7,7 +7,7 @@ internal static class PostgresDatabase
 {
     private const string Encoding = "UTF8";
 
-    /// <summary>The server's own default may be another encoding.</summary>
+    /// <summary>Creates the database as UTF-8, because the server's default may be another encoding.</summary>
     public static async Task CreateAsync(string connectionString, CancellationToken cancel)
     {
         var settings = new NpgsqlConnectionStringBuilder(PostgresSettings.ForCreation(connectionString));

@@ -1,7 +1,7 @@
 using Npgsql.Internal;
 using Npgsql.Internal.Postgres;
 
-// Npgsql takes bytes that are ready for the server only from a plug-in, and may change how those are made with each major version.
+// Npgsql accepts already encoded bytes only from a plug-in. Its plug-in API may change with each major version.
 #pragma warning disable NPG9001
 
 namespace Procedures.Api.Storage.Database;

@@ -2,7 +2,7 @@ using Npgsql;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Asks PostgreSQL about its standbys. Nothing here needs a special right.</summary>
+/// <summary>Asks PostgreSQL about its standbys. Nothing here needs a special privilege.</summary>
 internal static class PostgresReplication
 {
     private const int SecondsToConfirm = 5;
@@ -60,7 +60,7 @@ internal static class PostgresReplication
         return (reader.GetBoolean(0), reader.GetBoolean(1), reader.GetBoolean(2));
     }
 
-    /// <summary>A standby may be connected and still not count, or be frozen. Only a commit shows that.</summary>
+    /// <summary>A connected standby may be frozen, or may not count as synchronous. Only a commit shows that.</summary>
     private static async Task<bool> IsConfirmingAsync(NpgsqlConnection connection)
     {
         try

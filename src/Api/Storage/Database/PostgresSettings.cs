@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Database;
 /// <summary>Completes the operator's connection string. Of two values for one key, the later one counts.</summary>
 public static partial class PostgresSettings
 {
-    /// <summary>Begins the name of every session.</summary>
+    /// <summary>The prefix of the application name of every session.</summary>
     internal const string Product = "procedures";
 
     // A host takes 31 connections with those of its scheduler and its lock watch, so three hosts fit into PostgreSQL's default of 100.
@@ -92,11 +92,11 @@ public static partial class PostgresSettings
     [GeneratedRegex(@"(^|;)\s*SSL ?Mode\s*=", RegexOptions.IgnoreCase)]
     private static partial Regex NamedSslMode();
 
-    /// <summary>A socket of the file system refuses the options of TCP, and the connection would fail.</summary>
+    /// <summary>A Unix socket rejects TCP options, and the connection would fail.</summary>
     private static string ProbingOf(string connection) =>
         SocketFile().IsMatch(connection) ? "Tcp Keepalive=false" : Probing;
 
-    // The string may still be invalid here: the start reports that later, in a sentence.
+    // The string may still be invalid here: start-up reports that later, with a clear message.
     [GeneratedRegex("""(^|;)\s*(Host|Server)\s*=([^;]*,)?\s*["']?[/@]""", RegexOptions.IgnoreCase)]
     private static partial Regex SocketFile();
 

@@ -20,7 +20,7 @@ internal sealed class RareRows(string table, string condition, Func<string, stri
         $"select 1 from {table} where {Unlikely(condition)} limit 1 offset {MaxCount}"
     );
 
-    /// <param name="parameters">of the condition</param>
+    /// <param name="parameters">the values of the condition's parameters</param>
     public async Task<Statement> StatementAsync(IDatabase database, string path, params object[] parameters)
     {
         if (database is not SqliteStore)

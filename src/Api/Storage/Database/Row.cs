@@ -92,7 +92,7 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
             Column.Flag => Flag(column),
         };
 
-    /// <summary>Each database has its own.</summary>
+    /// <summary>Each database has its own cipher.</summary>
     public DataCipher Cipher => cipher ?? throw new InvalidOperationException("This row is read without a cipher.");
 
     /// <summary>

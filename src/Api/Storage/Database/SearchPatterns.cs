@@ -15,7 +15,7 @@ internal static class SearchPatterns
                 $"%{word.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("%", "\\%", StringComparison.Ordinal).Replace("_", "\\_", StringComparison.Ordinal)}%"
             );
 
-    /// <summary>Does in the program what the patterns of <see cref="Create"/> do in SQL.</summary>
+    /// <summary>Does in memory what the patterns of <see cref="Create"/> do in SQL.</summary>
     public static bool Match(string? query, string folded) =>
         WordsOf(query).All(word => folded.Contains(word, StringComparison.Ordinal));
 

@@ -1,6 +1,8 @@
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Sends the reads that the parts of one page begin together in one round trip. If one fails, they all do.</summary>
+/// <summary>
+/// Sends in one round trip the reads that the components of one page start at the same time. If one fails, they all do.
+/// </summary>
 internal sealed class SharedRoundTrips
 {
     private readonly Lock gate = new();
@@ -19,7 +21,7 @@ internal sealed class SharedRoundTrips
 
     private async Task SendSoonAsync(Func<Query[], Task> send)
     {
-        // A page's renderer does one thing at a time, so this goes on when all its parts wait.
+        // A page's renderer does one thing at a time, so this continues only when all its components are waiting.
         await Task.Yield();
         Query[] queries;
         lock (gate)

@@ -161,7 +161,7 @@ internal sealed class SqliteStore : IStore
         await using var useLog = new SqliteCommand("pragma journal_mode = wal", connection);
         await useLog.ExecuteNonQueryAsync(cancel);
         await SqlMigrations.Sqlite.ApplyAsync(connection, cancel: cancel);
-        // a new index has no statistics, and would be chosen or passed over blindly until the night
+        // a new index has no statistics, and the planner would use or ignore it blindly until the nightly maintenance
         await using var analyse = new SqliteCommand(Optimise, connection) { CommandTimeout = 0 };
         await analyse.ExecuteNonQueryAsync(cancel);
     }
@@ -169,7 +169,7 @@ internal sealed class SqliteStore : IStore
     public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) =>
         writer.Value.ImportAsync(tables);
 
-    // read every row of each index: with a limit, SQLite takes a state that half the people have for a rare one
+    // read every row of each index: with a limit, SQLite thinks that a state is rare although half the people have it
     public Task UpdateStatisticsAsync(CancellationToken cancel) => AnalyseAsync("analyze");
 
     public async Task UpdateStaleStatisticsAsync(CancellationToken cancel)

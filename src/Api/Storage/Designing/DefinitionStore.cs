@@ -23,7 +23,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
     );
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1:text");
 
-    /// <summary>The latest published version of each procedure that can be begun.</summary>
+    /// <summary>The latest published version of each procedure that can be started.</summary>
     public IReadOnlyList<Definition> Published => [.. referenceData.Current.Definitions.Published];
 
     public Definition? Latest(string procedure) => referenceData.Current.Definitions.Latest(procedure);

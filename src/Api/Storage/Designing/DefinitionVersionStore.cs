@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Designing;
 
 /// <summary>What is known of a version beside its workflow.</summary>
-/// <param name="Revision">grows with every saving of the procedure</param>
+/// <param name="Revision">increases with every save of the procedure</param>
 /// <param name="PublishedAt">null: a draft</param>
 /// <param name="Undone">its publication was undone before anybody acted under it</param>
 /// <param name="IsLatest">no later version of the procedure exists</param>

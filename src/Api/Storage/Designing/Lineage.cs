@@ -29,7 +29,7 @@ public sealed record Lineage(
     public ShippedVersion? OriginOf(DefinitionVersion version) =>
         Shipped.FirstOrDefault(shipped => shipped.Id == version.Origin);
 
-    /// <summary>Checks whether a version lacks the newest shipped one.</summary>
+    /// <summary>Checks whether a version is not based on the newest shipped one.</summary>
     public bool IsBehind(DefinitionVersion version) =>
         version.Origin != Newest?.Id && version is not { IsShipped: true, Origin: null };
 }

@@ -47,7 +47,10 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
             .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
 
-    /// <summary>Returns the open cases of some procedures. Those that wait at one of the steps come first.</summary>
+    /// <summary>
+    /// Returns the open cases of some procedures. Those that wait at one of the steps come first, and <c>There</c> is
+    /// their total number.
+    /// </summary>
     /// <param name="steps">as "procedure/step"</param>
     public async Task<(ImmutableArray<AffectedCase> Cases, int There)> CasesAsync(
         ReadScope scope,

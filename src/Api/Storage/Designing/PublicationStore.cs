@@ -13,7 +13,7 @@ public sealed record CaseGroup(string Version, string? Step);
 
 /// <param name="Move">the groups that migrate to the new version</param>
 /// <param name="Mapping">steps that vanished, each with the step that takes its place</param>
-/// <param name="Total">how many cases were to move when it was asked</param>
+/// <param name="Total">how many cases were to move when the migration was requested</param>
 public sealed record RequestedMigration(
     ImmutableArray<CaseGroup> Move,
     ImmutableSortedDictionary<string, string> Mapping,

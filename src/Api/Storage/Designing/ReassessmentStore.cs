@@ -36,7 +36,7 @@ public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
             .ToListAsync(cancel);
     }
 
-    /// <param name="data">with the rule values to judge by</param>
+    /// <param name="data">holds the rule values to judge by</param>
     public async IAsyncEnumerable<ReassessedCase> JudgeAsync(
         ReadScope scope,
         IEnumerable<CaseId> candidates,
@@ -62,7 +62,7 @@ public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
                     || Judge(whole, histories[id]).IsEmpty
                 )
                     continue;
-                // the finding may lie in a step that this reader may not know of
+                // judge again on what this reader sees, because the finding may be in a step that is hidden from them
                 if (
                     await cases.FindAsync(scope, id, cancel) is { } found
                     && Judge(found.State, found.Entries) is [_, ..] findings

@@ -86,7 +86,7 @@ internal sealed class ReleaseImport(
         foreach (var earlier in plan.Unlisted)
             calls.Add(ShippedVersionStore.Adding(earlier, (await versions.JsonAsync(earlier.Id, cancel))!));
 
-        // editors take the highest number for the draft
+        // renumber the draft, because editors treat the version with the highest number as the draft
         var highest = comesIntoForce ? NumberOf(plan) : HighestPublished(lineage);
         if (lineage.Draft is { } draft && draft.Version <= highest)
         {

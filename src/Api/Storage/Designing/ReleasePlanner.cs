@@ -4,8 +4,8 @@ using Procedures.Publishing;
 
 namespace Procedures.Api.Storage.Designing;
 
-/// <summary>What the start of this program does with one procedure.</summary>
-/// <param name="Lineage">the stored versions, each with its origin, also where the database does not say it yet</param>
+/// <summary>What this program does with one procedure at start-up.</summary>
+/// <param name="Lineage">the stored versions, each with its origin, even if the database does not record it yet</param>
 /// <param name="File">null if this program brings no new version</param>
 internal sealed record ProcedurePlan(Lineage Lineage, ShippedWorkflow? File, bool ComesIntoForce)
 {

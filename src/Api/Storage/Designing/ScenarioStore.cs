@@ -48,7 +48,7 @@ public sealed class ScenarioStore(IDatabase database, TimeProvider time, string 
         return [.. shipped[procedure].ExceptBy(saved.Select(copy => copy.Name), file => file.Name), .. saved];
     }
 
-    /// <param name="files">the JSON of each, by its name</param>
+    /// <param name="files">the JSON of each scenario, by its name</param>
     public Task SaveAsync(
         string procedure,
         IReadOnlyDictionary<string, string> files,
@@ -63,7 +63,7 @@ public sealed class ScenarioStore(IDatabase database, TimeProvider time, string 
         );
     }
 
-    /// <returns>false when there is none</returns>
+    /// <returns>false if no saved scenario has this name</returns>
     public async Task<bool> DeleteAsync(string procedure, string name, CancellationToken cancel = default) =>
         await database.TryWriteAsync(Drop.With(procedure, name), cancel);
 }

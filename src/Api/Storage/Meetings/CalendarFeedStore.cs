@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Meetings;
 public sealed record EntryStamp(int Number, Instant At);
 
 /// <summary>The latest news of a meeting.</summary>
-/// <param name="Entry">the entry of the case that gave it</param>
+/// <param name="Entry">the entry of the case that recorded this news</param>
 public sealed record CalledMeeting(CaseId Case, Text Title, EntryStamp Entry, MeetingCalled Called);
 
 /// <summary>The tokens of calendar feeds, and the meetings that a feed shows.</summary>
@@ -40,7 +40,8 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
         """
     );
 
-    // the person was invited, or holds a later part of a step such as a convened meeting, or has done a part before it
+    // the person was invited, or is assigned a later part of a step (such as a convened meeting), or has done an
+    // earlier part
     private static readonly Statement ReadCases = new(
         $"""
         select c.id, c.definition_version from {CaseRows.ForAnybody} c

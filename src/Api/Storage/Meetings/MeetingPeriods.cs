@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Meetings;
 
-/// <summary>The months and quarters for which cells owe a meeting.</summary>
+/// <summary>The months and quarters in which cells must hold a meeting.</summary>
 public static class MeetingPeriods
 {
     private const string Grace = "recurring.entry-grace";

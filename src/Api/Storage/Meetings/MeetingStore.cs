@@ -11,7 +11,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Meetings;
 
 /// <summary>
-/// Reads the meetings that cells owe for a month or a quarter. It uses the gate, so readers get only those of cases that they may see.
+/// Reads the meetings that cells must hold in a month or a quarter. It uses the access filter, so readers get only the
+/// meetings of cases that they may see.
 /// </summary>
 [Singleton]
 public sealed class MeetingStore(IDatabase database)
@@ -71,7 +72,8 @@ public sealed class MeetingStore(IDatabase database)
     }
 
     /// <summary>
-    /// Returns the commands by which restricted votes follow a change of their sitting. No reader may learn of them.
+    /// Returns the commands that update restricted votes after their sitting has changed. They must not be shown to any
+    /// reader.
     /// </summary>
     /// <param name="was">the sitting's form before the change</param>
     public async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(

@@ -16,7 +16,9 @@ public sealed record FrozenPaper(CaseId Case, string Paper, int Listed, bool IsO
     public Instant At { get; init; }
 }
 
-/// <summary>Stores papers as they were issued, and the queue of cases whose papers wait to be stored. The caller checks the gate.</summary>
+/// <summary>
+/// Stores papers as they were issued, and the queue of cases whose papers wait to be stored. The caller checks access.
+/// </summary>
 [Singleton]
 public sealed class FrozenPaperStore(IDatabase database)
 {
@@ -46,7 +48,7 @@ public sealed class FrozenPaperStore(IDatabase database)
     public async Task<FrozenPaper?> FindAsync(CaseId @case, string paper, CancellationToken cancel) =>
         (await database.ListAsync(ReadLatest.With(@case, paper), Read, cancel)).SingleOrDefault();
 
-    /// <returns>the paper as it is stored: of two hosts that freeze it at once, the first one counts</returns>
+    /// <returns>the stored paper. If two hosts freeze it at once, the first write is kept</returns>
     public async Task<FrozenPaper> AddAsync(FrozenPaper paper, Instant now, CancellationToken cancel)
     {
         var row = Add.With(

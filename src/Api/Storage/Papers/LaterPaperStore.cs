@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Papers;
 
-/// <summary>Finds the cases in which a paper may have been corrected. The caller checks the gate.</summary>
+/// <summary>Finds the cases in which a paper may have been corrected. The caller checks access.</summary>
 [Singleton]
 public sealed class LaterPaperStore(IDatabase database)
 {

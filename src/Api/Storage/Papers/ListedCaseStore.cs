@@ -3,7 +3,10 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Papers;
 
-/// <summary>Finds the cases that may share a list outside a campaign of its issuer. It gives ids only; their states are read through the gate.</summary>
+/// <summary>
+/// Finds the cases that may be listed together on one paper, although no campaign of the paper's issuer contains them.
+/// It returns only ids. The states of the cases are read through the access filter.
+/// </summary>
 [Singleton]
 public sealed class ListedCaseStore(IDatabase database)
 {

@@ -39,7 +39,7 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
 
     public PaperEdition this[int number] => editions.ElementAtOrDefault(number) ?? Current;
 
-    /// <summary>The first edition also covers the time before it, in which a demo has its past.</summary>
+    /// <summary>The first edition also covers the time before it, because a demo's history lies in that time.</summary>
     public PaperEdition Find(Instant time) => editions.LastOrDefault(edition => edition.From <= time) ?? editions[0];
 
     public async Task<Shipped> FilesOfAsync(PaperEdition edition)
@@ -59,7 +59,7 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
         var files = JsonSerializer.SerializeToUtf8Bytes(CurrentFiles(), CaseJson.Options);
         var name = Convert.ToHexStringLower(Hashes.Compute(files));
         editions = await ReadAsync(cancel);
-        // of two hosts that add an edition at once, the first one counts
+        // if two hosts add an edition at once, the first write is kept
         while (editions.LastOrDefault()?.Name != name)
         {
             var added = editions.IsEmpty ? await FindEarlierAsync(cancel) : [];

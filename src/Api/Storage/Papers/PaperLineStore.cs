@@ -20,6 +20,7 @@ public sealed record PaperFilter(
     DateOnly? Last = null
 )
 {
+    /// <summary>True if no condition is set, so every line matches.</summary>
     public bool IsAny => State is null && string.IsNullOrWhiteSpace(Query) && First is null && Last is null;
 }
 
@@ -86,7 +87,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
             )
         ).ToDictionary();
 
-    /// <summary>Those of some organisations that have numbered papers.</summary>
+    /// <summary>Returns those of the given organisations that have numbered papers.</summary>
     public async Task<HashSet<OrganisationId>> IssuersAsync(OrganisationId[] among, CancellationToken cancel = default)
     {
         await using var db = database.Open();
@@ -146,7 +147,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
             : (Visible(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
     }
 
-    /// <summary>The whole book, read in pieces.</summary>
+    /// <summary>Returns the whole book. It is read in blocks.</summary>
     public async IAsyncEnumerable<BookLine> AllAsync(
         ReadScope scope,
         PaperBook book,

@@ -4,7 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Papers;
 
-/// <summary>After a restore that cannot know which numbers were issued since its backup, a book issues none until it is told its last one.</summary>
+/// <summary>
+/// Sometimes a restore cannot know which numbers were issued since its backup. Then a book issues no number until
+/// somebody enters its last one.
+/// </summary>
 public static class UnconfirmedBooks
 {
     /// <summary>The remark of a number whose paper was lost with the later work.</summary>
@@ -17,7 +20,7 @@ public static class UnconfirmedBooks
         $"select name, value from settings where name in ('{Setting}', $1:text)"
     );
 
-    /// <summary>Whether any restore has asked.</summary>
+    /// <summary>Checks whether a restore has asked for the last numbers.</summary>
     public static async Task<bool> WereAskedAsync(Func<Query[], Task> read) =>
         await read.OneAsync(Read.With(Setting), _ => true);
 

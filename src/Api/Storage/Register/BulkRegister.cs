@@ -244,7 +244,8 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                         row.Record.To,
                         Instant.StartOf(row.Record.From),
                         "seed",
-                        // without white space, as cases write it: the keeper is searched for as text
+                        // without white space, as cases write it, because queries find the keeper of a record by
+                        // matching the JSON text
                         Stored(Concealed.DataOf(row.Record.Kind, JsonSerializer.Serialize(row.Record.Data))),
                     }
                 )

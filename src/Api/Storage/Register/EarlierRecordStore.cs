@@ -8,7 +8,9 @@ namespace Procedures.Api.Storage.Register;
 /// <param name="IsOfCase">a case wrote it, so only that case can change it</param>
 public sealed record StoredRecord(int Subject, RegisterRecord Record, bool IsOfCase);
 
-/// <summary>Reads and adds the records that an officer enters without a case. Restricted kinds never pass here.</summary>
+/// <summary>
+/// Reads and adds the records that an officer enters without a case. It is never used for restricted kinds.
+/// </summary>
 public static class EarlierRecordStore
 {
     private const string Entered = "entered";
@@ -17,7 +19,7 @@ public static class EarlierRecordStore
     private static readonly ManyStatement OfPeople = ValidRecordsOf("person");
     private static readonly ManyStatement OfOrganisations = ValidRecordsOf("organisation");
 
-    /// <summary>The records of a kind that count, the latest first.</summary>
+    /// <summary>Returns the valid records of a kind, the latest first.</summary>
     public static async Task<List<StoredRecord>> ReadAsync(
         Func<Query[], Task> read,
         string kind,
@@ -37,8 +39,8 @@ public static class EarlierRecordStore
     }
 
     /// <param name="record">it replaces the row that has its id, unless that is 0</param>
-    /// <param name="path">of the organisation, or of the person's cell</param>
-    /// <param name="import">the number of the file that brings it</param>
+    /// <param name="path">the path of the organisation, or of the person's cell</param>
+    /// <param name="import">the number of the import that contains it; null: it was entered by hand</param>
     public static Call Adding(
         RegisterRecord record,
         PersonId? person,

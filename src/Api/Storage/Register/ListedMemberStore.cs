@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Register;
 /// <param name="Card">the number of the member's card</param>
 public sealed record ListedMemberRow(MemberRecord Record, string? Card, string? Email);
 
-/// <summary>Reads what the register says of many people on a date.</summary>
+/// <summary>Reads the register's data about many people as of a date.</summary>
 [Singleton]
 public sealed class ListedMemberStore(IDatabase database)
 {

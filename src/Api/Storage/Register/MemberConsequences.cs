@@ -6,7 +6,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>What follows from a change of somebody's record in the same commit, whether a case or an officer made it.</summary>
+/// <summary>
+/// The further writes that a change of a member's record causes in the same commit, whether a case or an officer made
+/// the change.
+/// </summary>
 public static class MemberConsequences
 {
     /// <summary>The prefix of an account's stamp when the end of a membership, not an administrator, has disabled the account.</summary>

@@ -58,7 +58,7 @@ public readonly record struct Headcount(int Official, int Probationary)
 
 public sealed record MemberListing(ImmutableArray<MemberListRow> Items, string? Next);
 
-/// <summary>A person's record of a day with the rows behind it, in the order in which they were written.</summary>
+/// <summary>A person's record as of a day, with their history rows in the order in which they were written.</summary>
 public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> History);
 
 /// <summary>Reads the register's people, within the reader's units.</summary>
@@ -241,7 +241,7 @@ public sealed class MemberStore(
             : await new ListedMemberStore(database).MatchingAsync(people, search, enough, clock.Today, cancel);
     }
 
-    /// <summary>How many a filter finds.</summary>
+    /// <summary>Counts the people who match a filter.</summary>
     public async Task<int> CountAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         if (filter.Detail is not null)
@@ -275,7 +275,9 @@ public sealed class MemberStore(
         return (Named(rows, db, scope, filter), expelled);
     }
 
-    /// <summary>With Database:Key, only the encrypted record tells an expelled member from others who are out.</summary>
+    /// <summary>
+    /// With Database:Key, only the encrypted record distinguishes an expelled member from others who are out.
+    /// </summary>
     private async Task<PersonId[]> ExpelledAmongAsync(IQueryable<PersonRow> formerMembers, ReadScope scope)
     {
         if (!scope.IsSystem)
@@ -378,7 +380,7 @@ public sealed class MemberStore(
         return (ImmutableArray<RegisterRecord>)found[key]!;
     }
 
-    /// <summary>Returns the causes in a history that are restricted cases whose circle does not include the reader.</summary>
+    /// <summary>Returns the causes in a history that are restricted cases to which the reader has no access.</summary>
     public async Task<HashSet<string>> RestrictedAsync(
         ReadScope scope,
         IReadOnlyCollection<MemberRow> history,
@@ -407,7 +409,9 @@ public sealed class MemberStore(
         ];
     }
 
-    /// <summary>How many members each of these organisations counts today. Every list and page of organisations asks here.</summary>
+    /// <summary>
+    /// Counts today's members of each of these organisations. Every list and page of organisations uses this method.
+    /// </summary>
     public async Task<IReadOnlyDictionary<OrganisationId, Headcount>> CountsAsync(
         IEnumerable<OrganisationId> organisations,
         CancellationToken cancel = default

@@ -49,7 +49,8 @@ internal static class OrganisationRows
         ];
 
     /// <summary>
-    /// Returns the calls that store its own row and its former names. Its previous term is saved before the row is overwritten.
+    /// Returns the calls that store an organisation's main row and its former names. Its previous term is saved before
+    /// the row is overwritten.
     /// </summary>
     public static IEnumerable<Call> Undated(Organisation organisation) =>
         [
@@ -60,7 +61,7 @@ internal static class OrganisationRows
             ),
         ];
 
-    /// <summary>The values of its own row, in the order of the columns of <see cref="Put"/>.</summary>
+    /// <summary>The values of an organisation's main row, in the order of the columns of <see cref="Put"/>.</summary>
     public static object?[] ValuesOf(Organisation organisation) =>
         [
             organisation.Id,

@@ -3,8 +3,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>
-/// Notes that some record may have a column that the office named itself. Records are encrypted, so only reading them
-/// finds the titles. Without this mark, an export need not look for them.
+/// Notes that some record may have a column that the office named itself. Records are encrypted, so the column titles
+/// can be found only by reading every record. Without this mark, an export need not look for them.
 /// </summary>
 internal static class OwnDetailsMark
 {

@@ -58,7 +58,7 @@ public sealed class ProposalStore(IDatabase database)
             ),
         ]);
 
-    /// <summary>The oldest first.</summary>
+    /// <summary>Returns the open proposals, the oldest first.</summary>
     public Task<List<StoredProposal>> UnansweredAsync() => database.ListAsync(Open.With(), Read);
 
     /// <summary>Returns the proposals about a person that are open or were made by <paramref name="proposedBy"/>, the latest first.</summary>

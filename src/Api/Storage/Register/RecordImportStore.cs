@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>A file of earlier records that was saved.</summary>
-/// <param name="Undone">how many of its records were taken back; null: it was not undone</param>
+/// <param name="Undone">how many of its records were undone; null: it was not undone</param>
 public sealed record RecordImport(int Number, string Kind, PersonId By, Instant At, int Records, int? Undone = null);
 
 /// <summary>A record that a file wrote.</summary>

@@ -7,7 +7,10 @@ namespace Procedures.Api.Storage.Register;
 /// <summary>A row of the records table, reduced to its cause, its state and the row that it replaces.</summary>
 internal sealed record RecordLink(long Id, long? Replaces, string Cause, string? State);
 
-/// <summary>Takes records back, or gives them to another entry of the same person. Rows are only ever added.</summary>
+/// <summary>
+/// Undoes records, or moves them to the kept entry when two entries of the same person are merged. Rows are only ever
+/// added.
+/// </summary>
 public static class RecordRows
 {
     private const string Insert =
@@ -55,7 +58,7 @@ public static class RecordRows
         return calls;
     }
 
-    /// <summary>Whether any record of a person counts.</summary>
+    /// <summary>Checks whether a person has any valid record.</summary>
     public static async Task<bool> AnyAsync(FactLoader loader, PersonId person) =>
         Unreplaced(await ListAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
 

@@ -6,12 +6,12 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>What an organisation contains, as far as an act on it must know.</summary>
+/// <summary>The people and open cases of an organisation, as counted before the organisation is edited.</summary>
 /// <param name="Others">applicants and sympathisers</param>
 /// <param name="VisibleCases">the open cases that are not restricted; only this count is ever shown</param>
 public readonly record struct OrganisationContents(int Members, int Others, int OpenCases, int VisibleCases);
 
-/// <summary>What an edit of the register by hand reads before it decides.</summary>
+/// <summary>The queries that are needed to check a manual edit of the register.</summary>
 public static class RegisterEditStore
 {
     // sub-cases are ignored: a campaign opens them for everybody, and they follow the register
@@ -27,7 +27,7 @@ public static class RegisterEditStore
         "select id, name, birth_date, birth_known, state from persons where search = $1:text order by id"
     );
 
-    /// <summary>Those of the register who have this name and were born on this day.</summary>
+    /// <summary>Returns the people in the register who have this name and were born on this day.</summary>
     public static async Task<List<(PersonId Id, string State)>> FindSameAsync(
         ITransaction transaction,
         string name,

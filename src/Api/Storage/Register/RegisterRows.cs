@@ -66,7 +66,9 @@ public static class RegisterRows
     public static Call BuildCalls(BodyMember seat) =>
         StepStatements.PutSeat.With(seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To);
 
-    /// <summary>Returns the calls that add rows to a person's history, and that make every copy of the person's details follow.</summary>
+    /// <summary>
+    /// Returns the calls that add rows to a person's history, and that update every copy of the person's details.
+    /// </summary>
     public static IEnumerable<Call> BuildCalls(
         IEnumerable<MemberRow> history,
         IReadOnlyCollection<MemberRow> added,
@@ -95,7 +97,10 @@ public static class RegisterRows
         return calls;
     }
 
-    /// <summary>Whether a detail that cases copy has changed. Dates that come with another state are news, not corrections.</summary>
+    /// <summary>
+    /// Whether a detail that cases copy has changed. Dates that change together with the state are new events, not
+    /// corrections.
+    /// </summary>
     private static bool HasOtherDetails(MemberRecord before, MemberRecord after) =>
         before.Name != after.Name
         || before.Born != after.Born
@@ -145,7 +150,7 @@ public static class RegisterRows
     public static IEnumerable<Call> Moving(string from, string to) =>
         from == to ? [] : MovePaths.Select(move => move.With(from, UnitPaths.EndOf(from), to, from.Length + 1));
 
-    /// <summary>The cause of a row that an act by hand has added.</summary>
+    /// <summary>Returns the cause for rows that are added by hand, from the number of the audit log entry.</summary>
     public static string CauseOf(int act) => string.Create(CultureInfo.InvariantCulture, $"{MemberRow.ActPrefix}{act}");
 
     /// <summary>Returns the audit log entry that caused a row, or null if the row has another cause.</summary>

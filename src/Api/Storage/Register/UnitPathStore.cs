@@ -62,7 +62,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
                 ],
                 cancel
             );
-        // the counts of ratings hold paths
+        // the cached counts of ratings contain paths
         if (persons.Count > 0)
             await database.WriteAsync([ReferenceDataCache.Invalidating()], cancel);
         return cases.Union(persons).Count();

@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>Other people vote in a body from a day on, or the organisation has other powers.</summary>
+/// <summary>A change, from a given day, in who votes in a body or in an organisation's powers.</summary>
 /// <param name="Body">null: the organisation's competence changes</param>
 public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, DateOnly From)
 {
@@ -51,7 +51,10 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
         MemberRecord? InSeat(List<MemberRow> rows, DateOnly day) => DaysBeforeRegister.KnownOn(rows, day, now);
     }
 
-    /// <summary>Between two of these days, every vote counts the person in the same way.</summary>
+    /// <summary>
+    /// Returns the days on which the person's right to vote may change. Between two of them, every vote counts the
+    /// person in the same way.
+    /// </summary>
     private static IEnumerable<DateOnly> DaysToCount(
         List<MemberRow> rows,
         BodyMember[] seats,
@@ -91,7 +94,10 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
         return Earliest(changes);
     }
 
-    /// <summary>Moves, mergers, and changes of type or powers. A new organisation changes no vote.</summary>
+    /// <summary>
+    /// Returns the changes that are caused by moves, mergers, and changes of type or powers. A new organisation changes
+    /// no vote.
+    /// </summary>
     public static VoteBaseChange[] ListForTree(OrganisationDirectory before, OrganisationDirectory after)
     {
         var changes = new List<VoteBaseChange>();
@@ -118,7 +124,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
         return Earliest(changes);
     }
 
-    /// <summary>One change for each body.</summary>
+    /// <summary>Keeps only the earliest change for each body.</summary>
     public static VoteBaseChange[] Earliest(IEnumerable<VoteBaseChange> changes) =>
         [.. changes.OrderBy(change => change.From).DistinctBy(change => (change.Organisation, change.Body))];
 

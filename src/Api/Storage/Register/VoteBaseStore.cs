@@ -51,7 +51,10 @@ public static class VoteBaseStore
         void Collect(Row row) => found.Add(new(new(row.Organisation(0), row.Text(1), row.Day(2)), row.Instant(3)));
     }
 
-    /// <summary>Whether a vote of their members waits in one of the cells' cases. Restricted cases and steps are left out.</summary>
+    /// <summary>
+    /// Checks whether a case of one of these cells waits for a vote of the cell meeting. Restricted cases and steps are
+    /// left out.
+    /// </summary>
     public static async Task<bool> HasWaitingVoteAsync(
         Func<Query[], Task> read,
         IEnumerable<OrganisationId> cells,

@@ -32,7 +32,10 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
     public static bool IsHiddenIn(Definition version, string path) =>
         ByVersion.GetValue(version, Classify).Hidden.Contains(path);
 
-    /// <summary>Whether a private field begins with the subject's date of birth. The age would give it away.</summary>
+    /// <summary>
+    /// Checks whether a private field is prefilled with the subject's date of birth. The age is then hidden, because it
+    /// would reveal that date.
+    /// </summary>
     public static bool HidesAge(Definition version) => ByVersion.GetValue(version, Classify).HidesAge;
 
     private static bool HasPrivateBirthDate(Definition version) =>
@@ -77,7 +80,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
         foreach (var step in steps)
         foreach (var field in step.Fields)
         {
-            // a field that is asked only because of a sanction would tell of the sanction
+            // a field that is asked only because of a sanction would reveal the sanction
             var tellsOfSanction = !ReferenceEquals(SanctionWords.Neutral(field, version), field);
             var isSecret = step.Class.IsNeedToKnow() || field.Private || field.Identity || tellsOfSanction;
             foreach (var candidate in CandidatesOf(step, field))
@@ -101,7 +104,9 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
         }
     }
 
-    /// <summary>Null for a field that fits no cell, and for a choice whose options differ from case to case.</summary>
+    /// <summary>
+    /// Null for a field that does not fit into a table cell, and for a choice whose options differ from case to case.
+    /// </summary>
     private static ReportType? TypeOf(Field field)
     {
         var hasCommonOptions = field.OptionsFrom is null || RuleChoices.RuleOf(field.OptionsFrom) is not null;

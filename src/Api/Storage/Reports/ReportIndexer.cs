@@ -9,7 +9,8 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Reports;
 
 /// <summary>
-/// Keeps the table report_cases in step with the cases. Each entry queues its case, and this writes its row later,
+/// Keeps the table report_cases in step with the cases. Each entry queues its case, and the indexer writes its row
+/// later,
 /// one block in each commit. It may be stopped at any point. Hosts take turns.
 /// </summary>
 [Singleton]
@@ -97,7 +98,7 @@ public sealed class ReportIndexer(
             cancel.ThrowIfCancellationRequested();
     }
 
-    /// <summary>Has all rows made again. Reports wait until then.</summary>
+    /// <summary>Marks all rows to be rebuilt. Reports wait until that is done.</summary>
     public Task RestartAsync() => locks.WithLockAsync(LockName, () => database.WriteAsync([SetFormat.With(0)]));
 
     /// <summary>Writes what is queued, unless that would take long, as after an upgrade.</summary>
@@ -120,7 +121,7 @@ public sealed class ReportIndexer(
     {
         Stamp? stamp = null;
         long queued = 0;
-        // the queue is read first, so that the serial covers whatever has left it
+        // the queue is read first, so that the serial covers every case that has already left the queue
         await database.ReadAsync(
             cancel,
             new Query(CountQueued.With(), row => queued = row.Long(0)),
@@ -199,7 +200,7 @@ public sealed class ReportIndexer(
         CancellationToken cancel
     )
     {
-        // read before the histories, so that a whole history is never shorter
+        // the lengths are read before the histories, so a complete history is never shorter than its length
         var lengths = new Dictionary<CaseId, int>();
         await database.ReadAllAsync(ReadLengths.BuildQueries(cases, row => lengths[row.Case(0)] = row.Int(1)), cancel);
         var histories = cases.ToDictionary(id => id, _ => new List<CaseEntry>());
@@ -216,7 +217,7 @@ public sealed class ReportIndexer(
             var history = histories[id];
             if (history.Count < length || StoredCases.Fold(history) is not { } state)
                 throw new InvalidDataException($"The history of case {id} is incomplete.");
-            // the id of the rows counts, also where entries were copied from another case
+            // use the id of the stored rows, because the entries may have been copied from another case
             if (ReportedCases.Build(state with { Id = id }, history, definitions) is { } reported)
                 found.Add((state.Procedure, reported));
         }

@@ -2,7 +2,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Reports;
 
-/// <summary>What reports know of a case. It holds only what everybody may read who can open the case.</summary>
+/// <summary>What reports know of a case. It holds only data that every reader of the case may see.</summary>
 /// <remarks>It holds dates and not working days, so a change of the calendar rewrites no row.</remarks>
 public sealed record ReportedCase(CaseId Id, OrganisationId Organisation, string Version, Instant OpenedAt)
 {
@@ -32,7 +32,7 @@ public sealed record ReportedCase(CaseId Id, OrganisationId Organisation, string
     internal byte[]? PackedValues { private get; init; }
 }
 
-/// <summary>How a case has kept its statutory deadlines.</summary>
+/// <summary>Whether a case has met or missed its statutory deadlines.</summary>
 /// <param name="Next">the last day of the earliest one that is still running</param>
 public readonly record struct StatutoryLimits(bool HasMet, bool HasMissed, DateOnly? Next);
 

@@ -40,7 +40,10 @@ internal static class ReportedCaseFormat
                 writer.Write(Packed.Pack(Written(values => Write(values, @case.Values))));
         });
 
-    /// <summary>Returns null for the bytes of another <see cref="Version"/>. Earlier ones begin with the method of packing.</summary>
+    /// <summary>
+    /// Returns null for the bytes of another <see cref="Version"/>. Earlier versions begin with the byte that names the
+    /// compression method.
+    /// </summary>
     public static ReportedCase? Read(CaseId id, OrganisationId organisation, byte[] bytes)
     {
         var reader = new Reader(bytes);
@@ -127,7 +130,10 @@ internal static class ReportedCaseFormat
         return bytes.ToArray();
     }
 
-    /// <summary>Reads what a <see cref="BinaryWriter"/> wrote. A <see cref="BinaryReader"/> would make a new text of every id.</summary>
+    /// <summary>
+    /// Reads what a <see cref="BinaryWriter"/> wrote. A <see cref="BinaryReader"/> would allocate a new string for
+    /// every id.
+    /// </summary>
     private ref struct Reader(ReadOnlySpan<byte> bytes)
     {
         private const int LongestUsualId = 64;

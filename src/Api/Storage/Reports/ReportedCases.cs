@@ -17,7 +17,8 @@ internal static class ReportedCases
     {
         var isRestricted = whole.Class.IsNeedToKnow() || whole.Circle is not null;
         var isMistaken = whole.Outcome is CaseEnds.Discarded or ClosingReasons.OpenedByMistake;
-        // a step that was secret for a time stays out after it was disclosed, like the same step of other cases
+        // a step that was restricted for a time stays out of reports after it is disclosed, like the same step in other
+        // cases
         var versions = Redaction.VersionsOf(whole with { Disclosed = null }, definitions);
         if (isRestricted || isMistaken)
             return null;

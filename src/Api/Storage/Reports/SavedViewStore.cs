@@ -9,10 +9,12 @@ public sealed record SavedView(string Id, PersonId Owner, string Name, IReadOnly
 {
     public ViewSharing? Sharing { get; init; }
 
-    /// <summary>Where the owner has put it. Other readers begin with the same.</summary>
+    /// <summary>
+    /// Where the owner shows it: on the dashboard, in the brief. This is the default for other readers.
+    /// </summary>
     public ViewPlaces Places { get; init; }
 
-    /// <summary>Where the person who asked has put it; null if they have not chosen.</summary>
+    /// <summary>Where the current reader shows it; null if they have not chosen.</summary>
     public ViewPlaces? ChosenPlaces { get; init; }
 }
 
@@ -58,7 +60,7 @@ public sealed class SavedViewStore(IDatabase database)
 
     private sealed record Content(string Name, IReadOnlyDictionary<string, string> Query);
 
-    /// <summary>Returns a person's own views and those of a sharing that reaches them, the oldest first.</summary>
+    /// <summary>Returns a person's own views and those that are shared with them, the oldest first.</summary>
     public async Task<List<SavedView>> ListAsync(
         PersonId person,
         Func<ViewSharing, bool> reaches,

@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Reports;
 
-/// <summary>Finds how a case has kept its statutory deadlines.</summary>
+/// <summary>Finds whether a case has met or missed its statutory deadlines.</summary>
 internal static class StatutoryDeadlines
 {
     public static StatutoryLimits Compute(CaseState state, IEnumerable<CaseEntry> entries, Definition definition)

@@ -9,10 +9,10 @@ internal sealed class StepTimes
     private readonly SortedDictionary<int, DoneTask> done = [];
     private readonly Dictionary<string, DateOnly> takenOn = [];
 
-    /// <summary>A step that is done in parts takes from the first opening to the last completion.</summary>
+    /// <summary>A step that is done in parts lasts from the first opening to the last completion.</summary>
     private readonly Dictionary<string, DateOnly> firstOpenedOn = [];
 
-    /// <summary>The day of the step from which each task came.</summary>
+    /// <summary>By task: the day of the entry that opened it.</summary>
     private readonly Dictionary<int, DateOnly> arrivedOn = [];
     private Dictionary<int, WorkItem> open = [];
 
@@ -101,7 +101,7 @@ internal sealed class StepTimes
     {
         firstOpenedOn.Remove(completed.Step);
         var arrival = arrivedOn.GetValueOrDefault(item.Id, item.OpenedOn);
-        // both steps were entered after the fact, so only their own days tell how long it took
+        // both steps were entered after the fact, so only their event dates show how long this step took
         var openedOn = completed.On < item.OpenedOn && arrival <= completed.On ? arrival : item.OpenedOn;
         var returned = entry
             .Events.OfType<WorkItemOpened>()

@@ -5,7 +5,9 @@ namespace Procedures.Api.Storage.Rules;
 /// <summary>Who has accepted an assumed rule value for the office, and when.</summary>
 public sealed record Acceptance(PersonId? Person, string Name, DateOnly On);
 
-/// <summary>The acceptances of assumed rule values, by "id@version". A new version of a value needs its own.</summary>
+/// <summary>
+/// The acceptances of assumed rule values, by "id@version". A new version of a value needs a new acceptance.
+/// </summary>
 public static class AcceptanceStore
 {
     private const string Prefix = "accepted.";

@@ -37,7 +37,7 @@ public sealed record CalendarEntry(
 }
 
 /// <summary>A deadline whose due date under a calendar differs from the stored one.</summary>
-/// <param name="IsHidden">restricted, or a timer that no page shows: it moves, but is shown to nobody here</param>
+/// <param name="IsHidden">it is restricted, or is a timer that no page shows. It moves, but is not listed</param>
 public sealed record DeadlineMove(
     CaseId Case,
     int Deadline,
@@ -227,7 +227,8 @@ public sealed class CalendarStore(IDatabase database)
         );
 
     /// <summary>
-    /// Changes days in one transaction, which also increases the register's version and records the changes that must be carried out.
+    /// Changes days in one transaction, which also increases the register's version and records each change for the
+    /// recount.
     /// </summary>
     public Task ChangeAsync(IReadOnlyList<DayChange> days, PersonId person, CancellationToken cancel = default) =>
         database.WriteAsync(

@@ -9,7 +9,10 @@ public sealed record FirstDay(DateOnly Day)
     /// <summary>A period that has begun before <see cref="Day"/> gets no case.</summary>
     public bool FromNextPeriod { get; init; }
 
-    /// <summary>A case opens even if it was planned for a day before <see cref="Day"/>. A demo's office has been at work before.</summary>
+    /// <summary>
+    /// A case opens even if it was planned for a day before <see cref="Day"/>. The demo uses this, because its office
+    /// has a history.
+    /// </summary>
     public bool OpensEarlierPlans { get; init; }
 
     /// <summary>Only these organisations and those below them take part. Empty: the whole province does.</summary>
@@ -32,7 +35,7 @@ public sealed record FirstDay(DateOnly Day)
         return Earlier.Any(pilot => pilot.Opens(organisation, period, directory, today));
     }
 
-    /// <summary>Returns this first day together with another one, which goes on unchanged.</summary>
+    /// <summary>Combines this first day with another one. The units of the other one keep their start dates.</summary>
     public FirstDay Beside(FirstDay? other) => this with { Earlier = [.. other?.Waves() ?? []] };
 
     /// <summary>Takes units of the <see cref="RolloutSwitches"/> out. Returns null if no unit is left.</summary>

@@ -9,7 +9,9 @@ namespace Procedures.Api.Storage.Rules;
 [Singleton]
 public sealed class FirstDayStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    /// <summary>The setting of this name, followed by the procedure, holds its <see cref="FirstDay"/>.</summary>
+    /// <summary>
+    /// The setting whose name is this prefix plus the id of a procedure holds its <see cref="FirstDay"/>.
+    /// </summary>
     private const string DetailsSetting = "rollout.";
 
     private static readonly Statement Read = new(
@@ -50,7 +52,7 @@ public sealed class FirstDayStore(IDatabase database, ReferenceDataCache referen
         await referenceData.RefreshAsync(cancel);
     }
 
-    /// <summary>First days are reference data, so the same commit must invalidate that.</summary>
+    /// <summary>First days are reference data, so the same commit must invalidate the reference data.</summary>
     /// <param name="firstDay">null: it no longer opens cases automatically</param>
     public static Call[] Setting(string procedure, FirstDay? firstDay)
     {

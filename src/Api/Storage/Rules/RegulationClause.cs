@@ -57,7 +57,9 @@ public sealed record ClauseNote(string Vi, string En);
 [JsonConverter(typeof(JsonStringEnumConverter<ClauseProof>))]
 public enum ClauseProof
 {
-    /// <summary>The clause requires or forbids something, and the other way is refused or not offered.</summary>
+    /// <summary>
+    /// The clause requires or forbids something, and the system refuses or does not offer the opposite.
+    /// </summary>
     Refusal,
 
     /// <summary>A vote or an election is counted at its boundary.</summary>
@@ -66,7 +68,7 @@ public enum ClauseProof
     /// <summary>A time limit has its due day.</summary>
     Deadline,
 
-    /// <summary>The system does it by itself, so nobody can do otherwise.</summary>
+    /// <summary>The system does it automatically, so nobody can do otherwise.</summary>
     Effect,
 
     /// <summary>The clause only allows something.</summary>

@@ -4,12 +4,12 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>Numbers repeat in other years, so a number and a date name a document.</summary>
+/// <summary>Identifies a document by its number and date, because numbers repeat in other years.</summary>
 public sealed record DocumentName(string Number, DateOnly Date)
 {
     public static DocumentName From(LegalBasis basis) => new(basis.Number, basis.Date);
 
-    /// <summary>"208-qd/tw" is "208-QĐ/TW".</summary>
+    /// <summary>Ignores case and accents: "208-qd/tw" matches "208-QĐ/TW".</summary>
     public bool Is(string number, DateOnly date) =>
         Date == date && TextFolding.Fold(Number) == TextFolding.Fold(number);
 
@@ -22,7 +22,9 @@ public sealed record DocumentName(string Number, DateOnly Date)
 /// <param name="Id">the id of its file</param>
 public sealed record StoredRegulation(string Id, Generation Edition, DocumentName? Replaces)
 {
-    /// <summary>Only a text that an earlier release has stored can be other than ready.</summary>
+    /// <summary>
+    /// The states. Only a text that an earlier release has stored can have another state than "ready".
+    /// </summary>
     public const string Reading = "reading",
         Ready = "ready",
         Unreadable = "unreadable",
@@ -107,7 +109,10 @@ public sealed class RegulationStore(IDatabase database)
     public static Call[] Correcting(StoredRegulation regulation) =>
         [Describing(Correct, regulation), ReferenceDataCache.Invalidating()];
 
-    /// <summary>Records for papers what is known of a text from now on. Hold the lock of the audit log.</summary>
+    /// <summary>
+    /// Builds the override that makes papers use this edition of a text from now on. The caller must hold the lock of
+    /// the audit log.
+    /// </summary>
     /// <param name="edition">null: the text is withdrawn</param>
     public static async Task<Call> PuttingInForceAsync(
         ITransaction transaction,

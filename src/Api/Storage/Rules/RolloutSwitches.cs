@@ -6,7 +6,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>One switch of the switchboard: off, on from a date, or on.</summary>
-/// <param name="From">null: it needs no day</param>
+/// <param name="From">the first day on which it is on; null: it has no start date</param>
 public sealed record UnitSwitch(bool IsOn, DateOnly? From = null)
 {
     public static readonly UnitSwitch Off = new(IsOn: false);
@@ -76,6 +76,6 @@ public sealed record RolloutSwitches(ImmutableSortedDictionary<string, GroupSwit
     public static Query Reading(Action<RolloutSwitches> found) =>
         new(Read.With(), row => found(JsonSerializer.Deserialize<RolloutSwitches>(row.Text(0))!));
 
-    /// <summary>The switchboard is reference data, so the same commit must invalidate that.</summary>
+    /// <summary>The switchboard is reference data, so the same commit must invalidate the reference data.</summary>
     public Call Storing() => SettingStore.Setting(Setting, JsonSerializer.Serialize(this));
 }

@@ -8,14 +8,17 @@ namespace Procedures.Api.Storage.Schema;
 /// </summary>
 internal static class CaseRows
 {
-    /// <summary>For counts, figures and lists that anybody with reach may see. Restricted cases and mistaken ones are not there.</summary>
+    /// <summary>
+    /// For counts, figures and lists that anybody who sees the organisation may read. It leaves out restricted cases
+    /// and cases opened by mistake.
+    /// </summary>
     public static readonly string ForAnybody = $"(select * from cases where {ByClass.Unrestricted} and {NotMistaken})";
 
     /// <summary>A case that was discarded, or closed in bulk as opened by mistake, counts nowhere.</summary>
     public const string NotMistaken =
         $"(outcome is null or outcome not in ('{CaseEnds.Discarded}', '{ClosingReasons.OpenedByMistake}'))";
 
-    /// <summary>A discarded case also bars no new case. It is found only in lists of cases.</summary>
+    /// <summary>A discarded case also does not block a new case. It appears only in lists of cases.</summary>
     public const string NotDiscarded = $"(outcome is null or outcome <> '{CaseEnds.Discarded}')";
 
     /// <summary>For one person. The statement ties every row to that person: by their work, or by <c>CaseAccessStatements.Exists</c>.</summary>

@@ -53,10 +53,11 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
         )
             text.SetCollation("C");
         modelBuilder.Entity<PaperRow>().Property(row => row.State).Metadata.SetCollation("C");
-        // Room on the page, so that the row of a case is rewritten in place.
+        // Leaves free space on each database page, so that a case's row can be updated in place.
         modelBuilder.Entity<CaseRow>().HasStorageParameter("fillfactor", 80);
 
-        // This spares a large installation a scan of all its years. SQLite has no such small index.
+        // With this small BRIN index, a large installation need not scan the events of all years. SQLite has no such
+        // index.
         modelBuilder
             .Entity<CaseEventRow>()
             .HasIndex(row => row.At)

@@ -20,7 +20,9 @@ internal sealed class DataUpgrades(IDatabase database, SettingStore settings)
         await new StoredSpelling(database, settings).RenewAsync(cancel);
     }
 
-    /// <summary>A migration asks for a step by writing its setting, which the step's own commit removes.</summary>
+    /// <summary>
+    /// A migration requests an upgrade step by writing a setting. The commit of that step removes the setting.
+    /// </summary>
     private async Task RunIfAskedAsync(string setting, Func<ITransaction, Task> step, CancellationToken cancel)
     {
         if (await settings.GetAsync(setting, cancel) is null)

@@ -136,7 +136,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             }
             catch (LostRaceException)
             {
-                found = BlockSize; // another host was there first: the same rows again
+                found = BlockSize; // another host wrote these rows first, so read the same block again
             }
         }
     }

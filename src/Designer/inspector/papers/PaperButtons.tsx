@@ -26,7 +26,7 @@ const pathOf = (workflow: Workflow, place: PaperPlace): Path =>
     ? ['root', 'activities', activitiesOf(workflow).findIndex((step) => step.id === place.step), 'document']
     : ['customProperties', 'procedure', 'papers', place.index];
 
-/** A button for each paper of the selected step. It opens the paper's words beside a preview. */
+/** A button for each paper of the selected step. It opens the paper's text beside a preview. */
 export function PaperButtons({ problemIndex }: { readonly problemIndex: ProblemIndex }) {
   const session = useSession();
   const { workflow, step } = useInspector();

@@ -65,7 +65,7 @@ export function PaperDialog({ paper, place, problems, close }: PaperDialogProps)
   );
 }
 
-/** The last preview stays until the host has printed the next one. */
+/** The last preview stays until the host has rendered the next one. */
 function usePreview(place: PaperPlace): { readonly preview: PaperPreview | undefined; readonly failure: string } {
   const { workflow } = useInspector();
   const [firstDraft] = useState(workflow);

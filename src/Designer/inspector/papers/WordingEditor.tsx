@@ -30,7 +30,7 @@ function symbolOf(step: Activity | undefined): string {
   return place === 'province' ? 'TU' : 'ĐU';
 }
 
-/** The paper after a pattern was chosen. What somebody has typed stays. */
+/** The paper after a pattern was chosen. Text that the user has typed is kept. */
 function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObject {
   const wording = objectOf(paper['wording']);
   const before = patterns.find((pattern) => pattern.id === wording['pattern']);

@@ -13,7 +13,7 @@ export interface Passage {
 const BlockTag = String.raw`h\d|p|li|t[dh]`;
 const OpeningTag = String.raw`(?<opening><(?<tag>${BlockTag})\b[^<>]*>)`;
 const ContentWithoutBlocks = String.raw`(?<content>(?:(?!<(?:${BlockTag})\b)[^])*?)`;
-/** Matches only the innermost blocks: a table cell that holds paragraphs is no passage. */
+/** Matches only the innermost blocks: a table cell that holds paragraphs is not a passage. */
 const InnermostBlock = new RegExp(String.raw`${OpeningTag}${ContentWithoutBlocks}</\k<tag>>`, 'g');
 
 export const passagesOf = (html: string): readonly Passage[] =>

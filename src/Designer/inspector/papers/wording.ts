@@ -4,7 +4,7 @@ import type { Marks } from '../../words/marks';
 import { namedMarks } from '../../words/marks';
 import { localise } from '../../words/locale';
 
-/** What a paper begins with. Its head and its signature come from the host. */
+/** The initial texts for a new paper. The host adds the header and the signature. */
 export const patterns = [
   {
     id: 'decision',

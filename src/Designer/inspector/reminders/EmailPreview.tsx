@@ -49,7 +49,7 @@ export function EmailPreview({ deadline, row }: { readonly deadline: JsonObject;
   );
 }
 
-/** The last preview stays until the next one has come. A text is the reason why none came. */
+/** The last preview stays until the next one has come. A string is an error message. */
 function usePreview(deadline: JsonObject, row: number): ReminderPreview | string | undefined {
   const { workflow, kinds, step } = useInspector();
   const [preview, setPreview] = useState<ReminderPreview | string>();

@@ -46,7 +46,7 @@ export function noteOf({ note }: JsonObject): { readonly vi: string; readonly en
 const daysPerUnit: Readonly<Record<string, number>> = { 'working-days': 7 / 5, months: 30, years: 365 };
 const roughDays = (row: JsonObject): number => offsetOf(row) * (daysPerUnit[unitOf(row)] ?? 1);
 
-/** The rows from the earliest to the latest, each with its place in the file. */
+/** The rows from the earliest to the latest, each with its index in the file. */
 export const inTimeOrder = (rows: Rows) => [...rows.entries()].sort(([, a], [, b]) => roughDays(a) - roughDays(b));
 
 export function describeTiming(row: JsonObject): string {

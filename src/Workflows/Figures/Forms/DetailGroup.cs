@@ -1,7 +1,8 @@
 namespace Procedures.Figures.Forms;
 
 /// <summary>The lines of a form that one detail fills, and a line for the members whose value is missing or not understood.</summary>
-/// <param name="Id">begins the suffix of the figure for those members</param>
+/// <param name="Id">names the figure for the members with an unknown value, such as "work" in
+/// "members.work-unknown"</param>
 /// <param name="Lines">each with the suffix of its figure and the line of <see cref="DetailWords"/> that it counts</param>
 internal sealed record DetailGroup(
     string Id,
@@ -88,7 +89,8 @@ internal sealed record DetailGroup(
     }
 
     /// <summary>
-    /// A few admissions do not describe a unit whose list has no such columns. Its lines stay unknown, so they can be entered by hand.
+    /// Counts the lines of this group. If a unit's member list has no detail columns, the details of a few admitted
+    /// members do not represent the unit. Its lines then stay unknown, so they can be entered by hand.
     /// </summary>
     public void Count(string figure, IReadOnlyCollection<CountedMember> people, bool known, FormTally tally)
     {

@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Figures.Forms;
 
 /// <summary>A count of register records for one line of a form.</summary>
-/// <param name="Place">where it was noted</param>
+/// <param name="Place">the organisation in which the records were entered</param>
 /// <param name="Figure">the id of its line</param>
 public readonly record struct NotedFigure(OrganisationId Place, string Figure, long Count);
 
@@ -96,7 +96,9 @@ public sealed class PeriodBook
         return counted[unit] = tally.ToFigures();
     }
 
-    /// <summary>Copies only the members that are asked for, so a commune's form does not pay for the province.</summary>
+    /// <summary>
+    /// Copies only the members that are asked for, so that a commune's form does not copy all members of the province.
+    /// </summary>
     private CountedMember[] MembersOf(OrganisationId[] organisations)
     {
         var missing = organisations

@@ -26,7 +26,7 @@ internal sealed class FormTally
     public IReadOnlyDictionary<string, CountedFigure> ToFigures() => figures;
 }
 
-/// <summary>What the register says of a unit, with all below it, over a period.</summary>
+/// <summary>The register's data about a unit and all organisations below it, for a period.</summary>
 /// <param name="On">the day on which states are counted: the period's last day, or today while the period runs</param>
 /// <param name="Grades">the grades that a rating may have</param>
 internal sealed record UnitFacts(
@@ -40,14 +40,14 @@ internal sealed record UnitFacts(
     /// <summary>Everybody who is counted there on the day.</summary>
     public required IReadOnlyList<CountedMember> Members { get; init; }
 
-    /// <summary>How many there were when the period began.</summary>
+    /// <summary>The number of members at the start of the period.</summary>
     public required long Opening { get; init; }
 
-    /// <summary>From which day on the register has its members; null: it has none.</summary>
+    /// <summary>The first day for which the register has the unit's members; null if it has none.</summary>
     public required DateOnly? Begins { get; init; }
     public required UnitMoves Moves { get; init; }
 
-    /// <summary>Organisations on the day, itself among them, each with its type and the kind of place.</summary>
+    /// <summary>The unit and the organisations below it on the day, each with its type and its kind of place.</summary>
     public required IReadOnlyList<(Organisation Organisation, string Type, string Kind)> Organisations { get; init; }
 
     /// <summary>The number of grassroots organisations that admitted members, by the member's cell on the day of admission.</summary>
@@ -59,10 +59,10 @@ internal sealed record UnitFacts(
     /// <summary>Data about the admitted members, from their admission cases.</summary>
     public required IReadOnlyDictionary<PersonId, AdmittedPerson> Admissions { get; init; }
 
-    /// <summary>Whether it is known how many there were on the last day.</summary>
+    /// <summary>Whether the number of members on the last day is known.</summary>
     public bool IsKnown => Begins <= On;
 
-    /// <summary>Whether it is known how many there were when the period began.</summary>
+    /// <summary>Whether the number of members at the start of the period is known.</summary>
     public bool IsOpeningKnown => Begins <= Period.First;
 
     /// <summary>

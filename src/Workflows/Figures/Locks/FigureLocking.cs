@@ -61,7 +61,7 @@ public static class FigureLocking
         return new(null, [.. open.Append(unit).Select(organisation => (organisation, book.GetFigures(organisation)))]);
     }
 
-    /// <summary>Those below that have not locked, the lowest first.</summary>
+    /// <summary>Returns the organisations below that have not locked their figures, the lowest first.</summary>
     public static IEnumerable<OrganisationId> OpenBelow(ReportBook book, OrganisationId unit) =>
         book.Below(unit)
             .Where(organisation => !book.IsLocked(organisation))

@@ -5,10 +5,12 @@ namespace Procedures.Figures.Locks;
 /// <summary>
 /// Checks that the members of a period add up: the opening number, plus increases, minus decreases, must equal the closing number.
 /// </summary>
-/// <param name="Opening">null: nobody knows it</param>
+/// <param name="Opening">the number of members at the start of the period; null if it is unknown</param>
 public sealed record MovementBalance(long? Opening, long Increase, long Decrease, long Members)
 {
-    /// <summary>By how much the list differs from the sum; null where there is no sum.</summary>
+    /// <summary>
+    /// The number of members in the list minus the calculated number. Null if the opening number is unknown.
+    /// </summary>
     public long? Off => Opening is { } opening ? Members - (opening + Increase - Decrease) : null;
 
     /// <summary>The calculation in words: "100 + 8 − 6 = 102; the member list shows 104, a difference of 2".</summary>

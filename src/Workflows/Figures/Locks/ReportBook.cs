@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Locks;
 
-/// <summary>What organisations have locked and written down for a period.</summary>
+/// <summary>The figures that organisations have locked or entered by hand for a period.</summary>
 /// <param name="Locked">the figures of each organisation that has locked</param>
 /// <param name="Typed">the numbers entered by hand because they cannot be counted, by organisation</param>
 /// <param name="Closed">each organisation's number of members at the close of the previous period</param>
@@ -138,7 +138,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         && figure != MovementForm.Adjusted
         && (counted.ContainsKey(figure) || Figure.Find(figure) is null);
 
-    /// <summary>Whether what an organisation reports may be something else than the register counts today.</summary>
+    /// <summary>Checks whether an organisation's report may differ from what the register counts today.</summary>
     private bool Differs(OrganisationId unit) =>
         differing.TryGetValue(unit, out var known)
             ? known

@@ -311,7 +311,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     ? "No body is authorised to decide."
                     : $"No body is authorised to decide on {GradeName(undecidedGrade).En.ToLowerInvariant()}."
             );
-        // the short form, where nothing depends on a grade
+        // use the short form (a proposer and a decider) if nothing depends on a grade
         var fitsShortForm =
             current?.Rows.Any(other => other.Bodies is not null) != true
             && parties.Length <= 2

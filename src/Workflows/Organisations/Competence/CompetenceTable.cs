@@ -96,7 +96,7 @@ public sealed class CompetenceTable
                 overridesByNumber.Values.SelectMany(entry => entry.Rows).Where(row => row.Matters.Contains(matter))
             );
 
-    /// <summary>Whether some body decides the matter, on whatever day.</summary>
+    /// <summary>Checks whether at least one row, of any date, names a deciding body for the matter.</summary>
     internal bool Knows(string matter) => AllRowsOf(matter).Any(row => row.Refused is null);
 
     private Matter CustomMatter(string key) =>
@@ -268,7 +268,8 @@ public sealed class CompetenceTable
             };
         }
         // The level above may be the province itself, and a full committee may act for a standing committee.
-        // Such a body is listed once, in its first place, with the powers of its highest.
+        // Such a body is listed once, at the position of its first entry and with the powers of its last (highest)
+        // entry.
         ImmutableArray<CompetentBody> named =
         [
             .. row.Bodies!.Select(party =>

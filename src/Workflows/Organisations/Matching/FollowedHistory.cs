@@ -22,7 +22,9 @@ public static class FollowedHistory
         return BuildRows(rows, start, null, record => ApplyChanges(was, now, record), at, cause);
     }
 
-    /// <summary>Returns rows that restore the values from before an act, for the days that the act changed.</summary>
+    /// <summary>
+    /// Returns rows that undo a change: they restore the earlier values for the days that the change affected.
+    /// </summary>
     public static ImmutableArray<MemberRow> TakeBack(
         IReadOnlyList<MemberRow> rows,
         string act,

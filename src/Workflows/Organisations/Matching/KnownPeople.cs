@@ -21,7 +21,10 @@ public enum FoundBy
     /// <summary>By name, date of birth and cell.</summary>
     Name,
 
-    /// <summary>By name and date of birth, but in another cell, with other diacritics or with a slip in the date. A user must confirm the match.</summary>
+    /// <summary>
+    /// By name and date of birth, but in another cell, with other diacritics or with a typing mistake in the date. A
+    /// user must confirm the match.
+    /// </summary>
     Guess,
 
     /// <summary>Several fit equally well.</summary>
@@ -57,6 +60,7 @@ public sealed class KnownPeople
         NameAndBirthday = 5;
     private const int MaxSlipInYears = 10;
 
+    // The entries with the same key form a linked list in `links`. This maps each key to the first link of its list.
     private readonly Dictionary<long, int> heads = [];
     private readonly List<ChainLink> links = [];
     private readonly List<Entry> entries = [];
@@ -108,7 +112,7 @@ public sealed class KnownPeople
         List<int> exact = [],
             near = [];
         var similarLine = 0;
-        // a date that agrees or has a slip shares the year, or else the day and month
+        // a date that agrees or has a typing mistake shares the year, or else the day and month
         var alike = Chain(NameAndYear, YearKey(keys, born)).Union(Chain(NameAndBirthday, BirthdayKey(keys, born)));
         foreach (var index in alike.OrderDescending())
         {

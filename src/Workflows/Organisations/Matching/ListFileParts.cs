@@ -18,7 +18,7 @@ public sealed record ReadQuestion(string Id, Text Words, ImmutableArray<ReadChoi
 public sealed record ReadChoice(string Id, Text Words);
 
 /// <summary>A column of a file, with a few of its values.</summary>
-/// <param name="Id">an answer with this id changes the meaning</param>
+/// <param name="Id">the id of the answer that changes the column's meaning</param>
 /// <param name="Meaning">name, birthDate, phone, own, ignore, …</param>
 public sealed record ReadColumn(string Id, string Title, ImmutableArray<string> Examples, string Meaning);
 

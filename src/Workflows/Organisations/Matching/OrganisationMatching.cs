@@ -74,7 +74,7 @@ public sealed class OrganisationMatching
         lastId = directory.All.Max(organisation => organisation.Id.Value);
     }
 
-    /// <summary>One answer for each line, in their order.</summary>
+    /// <summary>Returns one result for each line, in the order of the lines.</summary>
     public ImmutableArray<MatchedOrganisation> All()
     {
         var seen = new Dictionary<OrganisationId, int>();

@@ -4,8 +4,8 @@ namespace Procedures.Organisations;
 
 /// <summary>A member's details, by the ids of <see cref="MemberDetails"/>. Ids are compared without case.</summary>
 /// <param name="Lines">
-/// a line for each detail, in the order of the ids: the id, a tab and the value. Most readers of a record need no
-/// detail, and one text costs them least. Null if there are no details.
+/// a line for each detail, in the order of the ids: the id, a tab and the value. Most code that loads a record needs no
+/// details, and a single string is the cheapest to load. Null if there are no details.
 /// </param>
 public readonly record struct DetailValues(string? Lines)
 {

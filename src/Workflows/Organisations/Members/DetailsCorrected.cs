@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// A form that entered a person in the register was corrected. The right details hold from the day of that entry.
+/// A form that entered a person in the register was corrected. The corrected details apply from the day of that entry.
 /// A detail that is null stays as it is.
 /// </summary>
 public sealed record DetailsCorrected(

@@ -18,7 +18,7 @@ public sealed record MemberFacts(
 {
     public MemberRecord? Record => MemberHistory.AsOf(History, Today, Now);
 
-    /// <summary>When two entries are joined: the entry that is kept.</summary>
+    /// <summary>When two duplicate entries are merged: the entry that is kept.</summary>
     public MemberRecord? SameAs { get; init; }
 }
 
@@ -83,7 +83,10 @@ public static class MemberActs
         };
     }
 
-    /// <summary>Only an edit has the record's fields on its form. Other acts have a date.</summary>
+    /// <summary>
+    /// Returns the form field at which to show a fault. Only the edit form has the record's fields, so other actions
+    /// show it at their date.
+    /// </summary>
     private static string FieldOf(MemberFault fault, MemberAct act) => act is EditMember ? fault.Field : "from";
 
     private static Text WordsOf(BodyMember seat, OrganisationDirectory directory)
@@ -508,6 +511,8 @@ public static class MemberActs
         var source =
             typed.OfficialDate is not null && typed.OfficialDate != seen?.OfficialDate ? "officialDate" : "joinDate";
         foreach (var (field, sentence) in facts.Rules.FaultsOf(seen, wanted))
+            // the user did not type a derived date, so its error is shown at the source date, and only as the first
+            // error
             if (!derived.Contains(field) || errors.Count == 0)
                 errors.TryAdd(derived.Contains(field) ? source : field, sentence);
         if (wanted.Cell != seen?.Cell && FaultOfCell(wanted.Cell, facts.Today, facts.Directory) is { } fault)

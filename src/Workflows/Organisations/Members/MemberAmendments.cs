@@ -251,6 +251,9 @@ public static class MemberAmendments
         facts.History.Where(row => row.Covers(day)).Reverse().TakeWhile(hasValue).LastOrDefault() is { } first
         && IsOfCase(first);
 
+    /// <summary>
+    /// The cause of a row that a case wrote has the form "case/entry". See <see cref="MemberRow.CauseOf"/>.
+    /// </summary>
     private static bool IsOfCase(MemberRow row) => row.Cause.Contains('/', StringComparison.Ordinal);
 
     private static Position[] PostsEndedBefore(DateOnly day, PersonId person, MemberFacts facts) =>

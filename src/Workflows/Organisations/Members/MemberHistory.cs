@@ -13,7 +13,7 @@ public sealed record MemberRow(
     string Cause
 )
 {
-    /// <summary>The beginning of the cause of a row that an import or a change by hand has added.</summary>
+    /// <summary>The prefix of the cause of a row that was added by an import or a manual change.</summary>
     public const string ActPrefix = "act ";
 
     public PersonId Person => Record.Id;
@@ -84,7 +84,8 @@ public static class MemberHistory
     {
         var from = effect.From;
         var known = rows.Where(row => row.RecordedAt <= recordedAt).ToArray();
-        // Before the first known day there is nothing to change: a person first heard of today may have applied earlier.
+        // Before the first known day there is nothing to change: a person who is first entered today may have applied
+        // earlier.
         var start =
             RowAsOf(known, from, recordedAt) is null
             && known.Length > 0
@@ -106,7 +107,8 @@ public static class MemberHistory
                 ? effect.Apply(record)
                 : effect.CarryInto(record, recordBeforeChange);
             recordBeforeChange ??= record;
-            // A new state may start before the first known day (the person applied earlier). A change of a detail, such as the helper, does
+            // A new state may start before the first known day (the person applied earlier). A change of a detail, such
+            // as the mentor, does
             // not extend the state backwards. Nor does a recognition: nothing says that this cell counted the member then.
             var staysMember = record.IsMember && changed.IsMember;
             var startsEarlier = begins == start && changed.State != record.State && !staysMember;
@@ -184,7 +186,9 @@ public static class MemberHistory
     public static bool IsCountedSince(IReadOnlyList<MemberRow> rows, OrganisationId cell, DateOnly day, Instant now) =>
         Known(rows, now).Any(known => known.Record.IsMember && known.Record.Cell == cell && !(known.To < day));
 
-    /// <summary>All that is known of a person, day after day; days of which nothing is known are left out.</summary>
+    /// <summary>
+    /// Returns all stretches of a person's history in date order. Days without a record are left out.
+    /// </summary>
     internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Known(
         IReadOnlyList<MemberRow> rows,
         Instant at

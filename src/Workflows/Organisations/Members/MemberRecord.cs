@@ -21,7 +21,7 @@ namespace Procedures.Organisations;
 /// <param name="Place">The place outside the province to which the member has moved, or where they are temporarily active.</param>
 /// <param name="JoinKnown">How much of <paramref name="JoinDate"/> is known.</param>
 /// <param name="Host">The cell of the province in which a member is temporarily active, once it has received them.</param>
-/// <param name="Details">What the office keeps besides: phone, address, occupation and so on.</param>
+/// <param name="Details">Other data that the office keeps: phone, address, occupation and so on.</param>
 public sealed record MemberRecord(
     PersonId Id,
     string Name,

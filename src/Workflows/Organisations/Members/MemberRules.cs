@@ -8,7 +8,8 @@ namespace Procedures.Organisations;
 public sealed record MemberFault(string Field, Text Sentence);
 
 /// <summary>
-/// What a valid member is, and which dates follow from others. A form, the API, an import, a step of a case and an undo all ask here.
+/// Validates a member's record and derives the dates that follow from others. Forms, the API, imports, case steps and
+/// undo all use this class.
 /// </summary>
 /// <param name="province">the scope of the rule values</param>
 public sealed class MemberRules(RuleBook rules, string? province, DateOnly today)
@@ -46,8 +47,9 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
             : throw new InvalidOperationException("The rule value “probation” is not counted in months.");
 
     /// <summary>
-    /// Returns the faults that a change brings. An earlier release may have stored an invalid record, and it is corrected one value at a
-    /// time. So a changed value may still disagree with an unchanged one that was in doubt before.
+    /// Returns the faults that a change introduces. An earlier release may have stored an invalid record, and it is
+    /// corrected one value at a
+    /// time. So a changed value may still disagree with an unchanged one that was already part of a fault.
     /// </summary>
     /// <param name="before">null for a person who is new to the register</param>
     public IEnumerable<MemberFault> FaultsOf(MemberRecord? before, MemberRecord after)
@@ -63,8 +65,9 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     }
 
     /// <summary>
-    /// Lets the end of probation and the first day of voting follow the dates that they were derived from. A date that was entered
-    /// stays, such as the day on which a recognition was signed. But nobody votes before they are a full member.
+    /// Recomputes the end of probation and the first day of voting when the dates that they were derived from change. A
+    /// date that was entered by hand stays, such as the day on which a recognition was signed. But nobody votes before
+    /// they are a full member.
     /// </summary>
     /// <param name="before">null for a person who is new to the register</param>
     /// <param name="after">the record as it was entered</param>
@@ -206,6 +209,6 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
             _ => null,
         };
 
-    /// <summary>Values that cannot all be right.</summary>
+    /// <summary>Fields whose values are invalid or contradict each other, with the error message.</summary>
     private sealed record Clash(string[] Fields, Text Sentence);
 }

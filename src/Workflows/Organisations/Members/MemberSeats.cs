@@ -44,7 +44,10 @@ internal static class MemberSeats
             !record.IsMember || endsWithMove && IsOutside(seat, record, day, directory)
         );
 
-    /// <summary>If the cell itself was put under another committee, that is no move of its member.</summary>
+    /// <summary>
+    /// Checks whether the member's cell is outside the seat's organisation. If the cell itself was put under another
+    /// committee, the member has not moved and does not count as outside.
+    /// </summary>
     private static bool IsOutside(
         BodyMember seat,
         MemberRecord record,

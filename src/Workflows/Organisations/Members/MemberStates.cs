@@ -22,7 +22,7 @@ public static class MemberStates
     public const string Expelled = "expelled";
     public const string Deceased = "deceased";
 
-    /// <summary>No state, but a filter of lists: sympathisers and applicants.</summary>
+    /// <summary>A list filter that selects sympathisers and applicants. It is not a state.</summary>
     public const string Prospective = "prospective";
 
     private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>

@@ -1,12 +1,13 @@
 namespace Procedures.Organisations;
 
 /// <summary>
-/// Tells the correction of a name from a change of name, after which the earlier name stays right for its time.
+/// Distinguishes the correction of a name from a change of name. After a change, the earlier name is still right for
+/// the earlier days.
 /// </summary>
 public static class NameCorrections
 {
     /// <summary>
-    /// Returns the row that gives the right name in place of the one known at a moment; null if that was right.
+    /// Returns the row that corrects the name that was known at a moment. Returns null if that name was right.
     /// </summary>
     /// <param name="isByCase">
     /// whether a case wrote a row; a case only corrects names, though not before its first day

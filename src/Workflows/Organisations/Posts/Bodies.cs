@@ -33,13 +33,13 @@ public sealed class Bodies
         Drawn = [.. kinds.Where(kind => kind.Drawn).Select(kind => kind.Id)];
     }
 
-    /// <summary>Those that the program ships with.</summary>
+    /// <summary>The bodies that the program ships with.</summary>
     public static Bodies Shipped => PostBook.Shipped.Bodies;
 
     /// <summary>The definitions of all bodies, including retired ones.</summary>
     public ImmutableArray<BodyKind> Kinds { get; }
 
-    /// <summary>Their ids.</summary>
+    /// <summary>The ids of all bodies.</summary>
     public ImmutableArray<string> All { get; }
 
     /// <summary>The bodies that a workflow may name, together with a place.</summary>

@@ -4,7 +4,9 @@ namespace Procedures.Organisations;
 /// <param name="nameOf">an organisation's name at the time of the paper</param>
 public sealed class PartyOffices(OrganisationDirectory organisations, Func<OrganisationId, string> nameOf)
 {
-    /// <summary>A removal ends the offices on the eve of its decision, so the offices of that eve count too.</summary>
+    /// <summary>
+    /// Includes the offices of the day before, because a removal ends the offices on the day before its decision.
+    /// </summary>
     public string Describe(PersonId person, DateOnly day)
     {
         DateOnly[] days = [day.AddDays(-1), day];

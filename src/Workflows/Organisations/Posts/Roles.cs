@@ -31,7 +31,10 @@ public sealed class Roles
     public const string ProvincialOrganisationHead = "provincial-organisation-head";
     public const string Administrator = "administrator";
 
-    /// <summary>The second person whom a form names to confirm it. This is no post: a teller or a secretary can be that person.</summary>
+    /// <summary>
+    /// The second person whom a form names to confirm it. This is not a post: a teller or a secretary can be that
+    /// person.
+    /// </summary>
     internal const string Confirmer = "confirmer";
 
     private const string StandInPrefix = "for:";
@@ -53,13 +56,13 @@ public sealed class Roles
         Leading = [.. kinds.Where(kind => kind.May.Contains(PostRight.Lead)).Select(kind => kind.Id)];
     }
 
-    /// <summary>Those that the program ships with.</summary>
+    /// <summary>The posts that the program ships with.</summary>
     public static Roles Shipped => PostBook.Shipped.Roles;
 
     /// <summary>The definitions of all posts, including retired ones.</summary>
     public ImmutableArray<PostKind> Kinds { get; }
 
-    /// <summary>Their ids.</summary>
+    /// <summary>The ids of all posts, including retired ones.</summary>
     public ImmutableArray<string> All { get; }
 
     /// <summary>
@@ -76,7 +79,7 @@ public sealed class Roles
 
     public bool IsKnown(string role) => known.ContainsKey(role);
 
-    /// <summary>Whether somebody acted as the second person of a form, which is no post.</summary>
+    /// <summary>Whether somebody acted as the second person of a form, which is not a post.</summary>
     public static bool IsConfirmer(string role) => role == Confirmer;
 
     /// <summary>Whether somebody acted in a post of an organisation, and not as a person whom a form names.</summary>
@@ -140,9 +143,12 @@ public sealed class Roles
     /// <summary>Returns the matching post at the organisations above: for a cell's secretary, the committee's secretary.</summary>
     internal string Above(string role) => Find(role)?.Above ?? role;
 
-    /// <summary>Deputies act in the place of an absent head; everybody else who steps in enters the work on behalf.</summary>
+    /// <summary>
+    /// Checks whether a post is a deputy of the role. A deputy acts in place of an absent head. Any other stand-in
+    /// enters the work on behalf.
+    /// </summary>
     internal bool IsDeputyOf(string deputy, string role) => Find(role)?.Deputies.Contains(deputy) == true;
 
-    /// <summary>The same post under another name.</summary>
+    /// <summary>Checks whether the held post is the same as the role, under another name.</summary>
     internal bool IsEqualTo(string held, string role) => Find(role)?.SameAs.Contains(held) == true;
 }

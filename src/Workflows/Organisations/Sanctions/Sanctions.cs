@@ -40,18 +40,18 @@ public static class Sanctions
     public static DateOnly DecidedOn(RegisterRecord sanction) =>
         Value.GetValue(sanction.Data, "signedOn").Day ?? sanction.From;
 
-    /// <summary>The last day on which nobody gives the person a seat or a post; null: nothing bars it.</summary>
-    /// <param name="months">the value of a rule on a day</param>
+    /// <summary>The last day on which the person may not get a seat or a post; null if there is no such bar.</summary>
+    /// <param name="months">returns the number of months that a rule sets on a day</param>
     public static DateOnly? NoPostUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
         Last(
             sanctions
                 .Where(record => record.Counts && GradeOf(record) == Removal)
-                // a decision that takes effect at its announcement bars from that day
+                // if the decision takes effect when it is announced, the bar starts on that day
                 .Select(record => record.From > DecidedOn(record) ? record.From : DecidedOn(record))
                 .Select(start => start.AddMonths(months(RemovalBar, start)))
         );
 
-    /// <summary>The last day on which nobody awards the person a badge; null: nothing puts it off.</summary>
+    /// <summary>The last day on which the person may not get a badge; null if no sanction delays it.</summary>
     public static DateOnly? NoBadgeUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
         Last(
             sanctions

@@ -1,6 +1,6 @@
 namespace Procedures.Publishing;
 
-/// <summary>Steps that one side has put on an arrow of the common origin.</summary>
+/// <summary>Steps that one side of a merge has inserted into a connection of the common origin.</summary>
 /// <param name="Steps">the new steps</param>
 /// <param name="Next">the step to which the arrow led, and to which the new steps lead</param>
 internal sealed record Insertion(IReadOnlySet<string> Steps, string Next);

@@ -6,8 +6,8 @@ internal static class MergedLayout
     private const int Gap = 480;
 
     /// <summary>
-    /// Takes the positions of one side, and puts the steps that it lacks to the right of them, as far apart as they
-    /// were.
+    /// Uses the office's positions if it arranged the steps by hand, or else those of the update. The remaining steps
+    /// go to the right of them and keep their spacing.
     /// </summary>
     public static void Apply(JsonObject merged, JsonObject office, JsonObject update)
     {

@@ -57,7 +57,10 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
         && (versions.Office is null) != (versions.Update is null)
         && Exits.HasNewArrowTo(versions.Any.Key, versions.Origin.Parent!, versions.Any.Parent!);
 
-    /// <summary>Combining "b for a" with "c for a" would give both b and c, which neither side wanted.</summary>
+    /// <summary>
+    /// Checks whether both sides replaced the same text in a list. If one replaced a with b and the other with c, a
+    /// merge would give both b and c, which neither side wanted.
+    /// </summary>
     private static bool ReplaceSameText(PartVersions versions)
     {
         if (versions.Any.Form != PartForm.Texts)
@@ -74,7 +77,7 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
         var conflict = new PartConflict(versions, IsOrder: false);
         var side = Choose(conflict);
         var other = versions.Get(side == MergeSide.Office ? MergeSide.Update : MergeSide.Office);
-        // steps that were inserted on an arrow lead on to where the other side now sends it
+        // if the chosen side inserted steps into a connection, they lead to the other side's new target
         if (
             conflict.IsExit
             && other is not null
@@ -109,7 +112,9 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
     private JsonArray MergeItems(PartVersions versions) =>
         [.. OrderOf(versions).Select(key => Merge(versions[key])).OfType<JsonNode>()];
 
-    /// <summary>Follows the side that has sorted the items. An item that only the other side has stays behind its predecessor.</summary>
+    /// <summary>
+    /// Follows the side that has sorted the items. An item that only the other side has stays after its predecessor.
+    /// </summary>
     private List<string> OrderOf(PartVersions versions)
     {
         var (origin, office, update) = versions;

@@ -25,7 +25,8 @@ public sealed class WorkflowMerge
     private readonly PartVersions workflows;
     private readonly List<PartConflict> conflicts;
 
-    /// <param name="origin">null if the two have no common origin; all that both have in different ways is then a conflict</param>
+    /// <param name="origin">null if the two have no common origin; every part that both have with different values is
+    /// then a conflict</param>
     public WorkflowMerge(
         WorkflowDocument? origin,
         WorkflowDocument office,

@@ -42,7 +42,7 @@ internal static class Outline
     }
 
     /// <summary>Turns an outline back into a file.</summary>
-    /// <param name="frame">gives all that an outline leaves out</param>
+    /// <param name="frame">supplies everything that an outline leaves out</param>
     public static WorkflowDocument ToDocument(JsonObject outline, WorkflowDocument frame)
     {
         var file = frame.Json.DeepClone().AsObject();

@@ -6,7 +6,7 @@ internal sealed record PartChange(WorkflowPart? Before, WorkflowPart? After, boo
     /// <summary>Ends the path of a change of order.</summary>
     public const string Order = "(order)";
 
-    /// <summary>Settings that only tell a reader something. Any other setting can change what a case does.</summary>
+    /// <summary>Settings that only hold text for readers. Any other setting can change what a case does.</summary>
     private static readonly string[] WordingKeys =
     [
         "vi",

@@ -20,7 +20,7 @@ internal sealed class PartReader
         [PaperText] = ["template", "html", "wording"],
     }.ToImmutableDictionary();
 
-    /// <summary>The engine does not read these, but a person wrote them.</summary>
+    /// <summary>The engine does not read these properties, but they are compared because a person wrote them.</summary>
     private static readonly string[] Notes = ["comments", "description"];
     private static readonly string[] Containers = ["", "en", "metadata", "start", Outline.Procedure];
     private static readonly string[] IdProperties = ["id", "code", "label"];
@@ -179,7 +179,7 @@ internal sealed class PartReader
         {
             var property = isStep && name == Outline.LeadsTo ? Exits : shape.Find(name) ?? new(name, Shapes.Anything);
             var isTechnical = property.IsUnread && !Notes.Contains(property.Name) || name.StartsWith('$');
-            // the outline has copied a step's name to where the screen reads it
+            // A step's name is skipped, because the outline has copied it to metadata.displayText if that was empty.
             if (isTechnical || isStep && property.Name == "name")
                 continue;
             if (Read(value, property, isItem: false) is { } child)

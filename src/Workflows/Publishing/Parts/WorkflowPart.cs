@@ -37,7 +37,7 @@ internal sealed class WorkflowPart(string key, PartForm form, JsonElement json, 
     public string Key => key;
     public PartForm Form => form;
 
-    /// <summary>As the file has it.</summary>
+    /// <summary>The JSON as it is written in the file.</summary>
     public JsonElement Json { get; } = json;
     public Definition Workflow => workflow;
 
@@ -54,13 +54,13 @@ internal sealed class WorkflowPart(string key, PartForm form, JsonElement json, 
     /// <summary>The value that applies where a workflow leaves this setting out, unless that is empty.</summary>
     public string? Default { get; init; }
 
-    /// <summary>It stands for several properties of its parent that only make sense together.</summary>
+    /// <summary>True if the part represents several properties of its parent that only make sense together.</summary>
     public bool IsGroup { get; init; }
 
-    /// <summary>It is compared and merged as one value.</summary>
+    /// <summary>True if the part is compared and merged as one value.</summary>
     public bool IsWhole { get; init; }
 
-    /// <summary>Leaving it out means the same as having it without children.</summary>
+    /// <summary>True if leaving the part out means the same as having it without children.</summary>
     public bool IsContainer { get; init; }
 
     public WorkflowPart? Parent { get; private set; }
@@ -77,7 +77,7 @@ internal sealed class WorkflowPart(string key, PartForm form, JsonElement json, 
     public bool IsStep => Parent is { Key: Outline.Steps, Parent.Parent: null };
     public WorkflowPart? Step => Upwards.FirstOrDefault(part => part.IsStep);
 
-    /// <summary>Whether the order of its children has a meaning. That of the steps has none.</summary>
+    /// <summary>Whether the order of its children has a meaning. The order of the steps has none.</summary>
     public bool IsOrdered => Form is PartForm.Items or PartForm.Texts or PartForm.Rows && Path != Outline.Steps;
 
     public string? Text => Value.ValueKind == JsonValueKind.String ? Value.GetString() : null;

@@ -68,7 +68,7 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
         ["is-not-empty"] = new("{0} đã có", "{0} is not empty"),
     };
 
-    /// <summary>Smaller numbers may be years, which are not grouped.</summary>
+    /// <summary>Smaller numbers get no thousands separator, because they may be years.</summary>
     private const int GroupedFrom = 10_000;
 
     private readonly PathNames paths = new(place, context, rows);

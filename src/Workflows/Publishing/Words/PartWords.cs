@@ -130,7 +130,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
     public string WithDetails(string name, WorkflowPart part, params string[] except) =>
         Summary(part, except) is { Length: > 0 } details ? $"{name} ({details})" : name;
 
-    /// <summary>The one length of a deadline; null if it has a fixed date or several lengths.</summary>
+    /// <summary>Returns the length of a deadline; null if it has a fixed date or several lengths.</summary>
     public Duration? DurationOf(WorkflowPart group)
     {
         if (group.Children.Count > 1)

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Publishing;
 
 /// <summary>Puts reminder rows into words: "2 working days after → the head of the unit".</summary>
-/// <param name="definition">gives the names of form fields; null if the workflow is not at hand</param>
+/// <param name="definition">gives the names of form fields; null if the workflow is not available</param>
 public sealed class ReminderWords(Roles roles, Definition? definition = null)
 {
     /// <summary>Names everybody whom a row reminds.</summary>

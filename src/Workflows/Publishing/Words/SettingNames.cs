@@ -11,7 +11,7 @@ internal static class SettingNames
         ?? (owner == "effects" ? EffectNames.DescribeValue(property) : null)
         ?? Settings.GetValueOrDefault(property);
 
-    /// <summary>What one item of a list is called; null if the list's own name must serve.</summary>
+    /// <summary>What one item of a list is called; null if the caller should use the name of the list.</summary>
     public static Text? DescribeItem(string list) => Items.GetValueOrDefault(list);
 
     /// <summary>The words for one of a property's fixed values.</summary>

@@ -199,7 +199,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             $"{(worth.Of.Number is { } from ? Print(from) : AnswerOf(worth.Of))}: {worth.PerCent:0.##}"
         );
 
-    /// <summary>Exactly three decimals would look like thousands.</summary>
+    /// <summary>Adds a zero to a number with exactly three decimals, which could be mistaken for thousands.</summary>
     private static string Print(decimal number)
     {
         var text = number.ToString("0.####", Vietnamese.Culture);
@@ -242,7 +242,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         ];
     }
 
-    /// <summary>Returns null for a word. A number that cannot be read is refused, so that it does not pass for a word.</summary>
+    /// <summary>
+    /// Returns null for a word. A number that cannot be read is refused, so that it is not mistaken for a word.
+    /// </summary>
     private static decimal? NumberIn(RuleFormValues row, string text)
     {
         var typed = text.TrimEnd('%', ' ');

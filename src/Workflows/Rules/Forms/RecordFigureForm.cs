@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>A figure in the form of a kind of record. It names fields by their words, because new ones have no id yet.</summary>
+/// <summary>
+/// The part of the record type form that defines one figure. The user refers to fields by their names, because new
+/// fields have no id yet.
+/// </summary>
 internal static class RecordFigureForm
 {
     public static ImmutableArray<Field> Fields(RuleFormContext context, ImmutableArray<FieldOption> posts) =>

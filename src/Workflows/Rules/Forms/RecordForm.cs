@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>A kind of record: its fields, its readers and its figures.</summary>
+/// <summary>The form for a kind of record: its fields, its readers and its figures.</summary>
 internal sealed class RecordForm : RuleForm<RecordRule>
 {
     private const string KindName = "recordName";
@@ -12,7 +12,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
 
     public override Text Name => new("Sổ theo dõi", "Record type");
 
-    /// <summary>The id of the new rule. Null if the form is of another content.</summary>
+    /// <summary>The id of the new rule. Null if the form is not for a kind of record.</summary>
     public static string? KeyOf(RuleFormValues typed) =>
         typed.TextOf(KindName) is { } name
             ? OfficeRecords.RuleOf(Slug.Create(name, RecordKinds.All.Select(kind => kind.Id)))

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>Reminders before and after a deadline, one to a row.</summary>
+/// <summary>The form for the reminders before and after a deadline, one per row.</summary>
 internal sealed class ReminderScheduleForm : RuleForm<ReminderScheduleRule>
 {
     private const string Before = "before",

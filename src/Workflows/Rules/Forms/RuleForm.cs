@@ -50,7 +50,7 @@ internal abstract class RuleForm<T> : RuleForm
     protected abstract T Read(RuleFormValues typed, T? current);
 }
 
-/// <summary>What the choices of a form come from.</summary>
+/// <summary>The data from which a form builds its options.</summary>
 internal sealed record RuleFormContext(RuleBook Rules, DateOnly Today, Roles Roles)
 {
     /// <summary>Returns the rules with this kind of content that are in force today, with their sentences.</summary>

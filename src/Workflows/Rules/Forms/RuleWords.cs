@@ -6,7 +6,7 @@ namespace Procedures.Rules.Forms;
 /// <summary>What the ids inside rule values are called on screen.</summary>
 internal static class RuleWords
 {
-    /// <summary>Dates of a case from which something may run.</summary>
+    /// <summary>The dates of a case from which a period can be counted.</summary>
     public static ImmutableArray<FieldOption> Dates { get; } =
     [
         new("decisionDate", new("ngày ra quyết định", "the decision date")),
@@ -125,8 +125,8 @@ internal static class RuleWords
         Families.FirstOrDefault(family => items.All(item => family.Any(option => option.Id == item)), []);
 
     /// <summary>
-    /// Returns the post@place options for a rule: those that shipped and own rules use, the usual and the office's posts, and the current
-    /// values.
+    /// Returns the post@place options for a rule: those that any rule already uses, the common ones, the office's own
+    /// posts, and the current values.
     /// </summary>
     public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> current) =>
         [
@@ -159,7 +159,7 @@ internal static class RuleWords
         select $"{role}@{place}",
     ];
 
-    /// <summary>"handler", "organisation-officer@above" in words.</summary>
+    /// <summary>Returns the label of a recipient such as "handler" or "organisation-officer@above".</summary>
     public static Text RecipientLabel(string who, Roles roles) =>
         who.Split('@') switch
         {

@@ -53,7 +53,10 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(new ProgressChanged(progress) { Adopter = AdopterOf(counting) });
     }
 
-    /// <summary>A new case is counted as it was planned, so it leaves at its next step at the earliest.</summary>
+    /// <summary>
+    /// Checks whether the case has moved out of the campaign's unit. A new case is counted as it was planned, so it
+    /// leaves the campaign at its next step at the earliest.
+    /// </summary>
     private bool HasMovedOutOf(ParentCase counting) =>
         counting.Unit is { } unit
         && !State.IsClosed
@@ -98,14 +101,14 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         return counting.Progress?.Milestones.ElementAtOrDefault(index).Due ?? planned;
     }
 
-    /// <summary>The deadlines of open tasks stay as they are.</summary>
+    /// <summary>Takes the case out of a campaign. The deadlines of open tasks stay as they are.</summary>
     private void Leave(ParentCase counting) => Emit(new CampaignLeft(counting.Case, counting.Name));
 
     /// <summary>The campaign as it was configured when it opened the case.</summary>
     internal Campaign? CampaignOf(ParentCase parent) =>
         Facts.FindVersion?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
 
-    /// <summary>Launches the campaign of a step without handlers as soon as a token arrives.</summary>
+    /// <summary>Launches the campaign of a step without assignees as soon as a token arrives.</summary>
     internal void LaunchAtOnce(Token token, SubCases step)
     {
         Run.WorkItems.Open(token, step, null);
@@ -147,7 +150,10 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(new AskingEnded(before, Answered: true));
     }
 
-    /// <summary>Ends a sub-case because the case that asked has moved on. A given answer stays valid, and no answer counts as silent.</summary>
+    /// <summary>
+    /// Ends a sub-case because the case that asked has moved on. An answer that was given stays valid. Without one, the
+    /// case ends as "silent".
+    /// </summary>
     internal Decision EndAsking(EndAsking end)
     {
         if (end.Campaign is not null && Counting(end.Campaign) is null)

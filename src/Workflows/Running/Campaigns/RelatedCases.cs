@@ -69,7 +69,10 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 && when.Holds(new Run(other, definition, Facts, By, Now).Values());
     }
 
-    /// <summary>Checks that the condition reads no secret step. The other case's restricted content must decide nothing here.</summary>
+    /// <summary>
+    /// Checks that the condition reads no secret step. The other case's restricted content must not influence this
+    /// case.
+    /// </summary>
     private static bool ReadsNoSecret(Definition definition, Condition when) =>
         definition.SecretSteps() is var secret
         && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));

@@ -5,7 +5,7 @@ namespace Procedures.Running;
 /// the colleague has an account and sees the case. A repeated question is accepted and not asked again.
 /// </summary>
 /// <param name="Id">a new id, from the host</param>
-/// <param name="Step">the step that the asker holds, if any</param>
+/// <param name="Step">the step that is assigned to the asker, if any</param>
 public sealed record AskColleague(string Id, PersonId Colleague, string ColleagueName, string Text, string? Step)
     : CaseCommand
 {
@@ -14,7 +14,8 @@ public sealed record AskColleague(string Id, PersonId Colleague, string Colleagu
 }
 
 /// <summary>
-/// Answers a request for a correcting paper, whoever was asked. The host gives it in the act that issues the paper. A request that is no
+/// Answers a request for a correcting paper, whoever was asked. The host sends this command when it issues the paper. A
+/// request that is no
 /// longer open stays as it is.
 /// </summary>
 public sealed record ClosePaperRequest(string Question) : CaseCommand;

@@ -1,8 +1,9 @@
 namespace Procedures.Running;
 
-/// <summary>Says which question of a case is meant, and between whom it is. Only these two people read it.</summary>
+/// <summary>Identifies a question of a case, with the asker and the colleague. Only these two people read it.</summary>
 /// <param name="Id">random, so that it does not reveal how many questions other people have asked</param>
-/// <param name="Step">the step that the asker held; a person who may not know that step does not read the question</param>
+/// <param name="Step">the step that was assigned to the asker; a person without access to that step cannot read the
+/// question</param>
 public sealed record CaseQuestion(
     string Id,
     PersonId Asker,

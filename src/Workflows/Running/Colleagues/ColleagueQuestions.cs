@@ -3,7 +3,9 @@ namespace Procedures.Running;
 /// <summary>Handles questions to colleagues and their answers. They change no task, deadline or access.</summary>
 internal sealed class ColleagueQuestions(Run run) : RunPart(run)
 {
-    /// <summary>For this long, the same words are a form that was sent again, even if they have been answered.</summary>
+    /// <summary>
+    /// Within this time, the same question counts as a form that was submitted twice, even if it has been answered.
+    /// </summary>
     private static readonly TimeSpan SentAgainWithin = TimeSpan.FromHours(1);
 
     internal Decision Ask(AskColleague ask)

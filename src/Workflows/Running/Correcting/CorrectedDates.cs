@@ -19,7 +19,9 @@ internal sealed class CorrectedDates(Run run) : RunPart(run)
             && BodiesOn(day) == BodiesOn(visit.EventDate);
     }
 
-    /// <summary>No step that followed this one may end up with an earlier date. Says which one would; null if none.</summary>
+    /// <summary>
+    /// Returns an error if a later step would have an earlier date than this one after the correction, or else null.
+    /// </summary>
     internal Text? OrderFault(SentForm sent, DateOnly day)
     {
         var corrected = State.Visits[sent.Done.Step];

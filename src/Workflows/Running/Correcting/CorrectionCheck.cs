@@ -86,7 +86,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         return (correction, [.. ofSubject, .. records]);
     }
 
-    /// <summary>Checks the corrected form as the step would have, and returns it whole. Refuses a form without a change.</summary>
+    /// <summary>
+    /// Checks the corrected form as the step would have, and returns the complete form. Refuses a form without a
+    /// change.
+    /// </summary>
     internal (JsonElement Data, Settled? Settled, string[] ChangedIds) Read(SentForm sent, JsonElement typed)
     {
         var entry = sent.Entry;
@@ -96,9 +99,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var (oldForm, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
         var (newForm, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
 
-        // what merely reads differently today, such as a computed field, stays as it was sent
+        // a value that differs only because it is read again today, such as a computed field, stays as it was sent
         var changedIds = FormFields.Differing(oldForm, newForm);
-        // another day may not ask who else came, but they did not stay away
+        // On another date the form may not ask who else was present. These people still attended, so the list stays
+        // unless the user changed it.
         if (!FormFields.Differing(sent.Data, typed).Contains(VoteSheetFields.AlsoPresent))
             changedIds = [.. changedIds.Except([VoteSheetFields.AlsoPresent])];
         // an untouched field may fail its check today because of what the case has done since, such as awarding the badge
@@ -146,7 +150,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var shared = change.Before is null
             ? SittingVotes.FactsForNewEntry(vote, change.After, change.Place, errors)
             : SittingVotes.SharedFacts(vote, change.After, change.Place, errors);
-        // what merely reads differently today, such as the base after a backdated transfer, stays as it was sent
+        // a value that differs only because it is read again today, such as the base after a backdated transfer, stays
+        // as it was sent
         var unchanged = change.Before is { } form ? SittingVotes.SharedFacts(vote, form, change.Place, new([])) : [];
         var isRestricted = WaitingVote.IsRestricted(before, vote.Step);
         foreach (var (field, value) in unchanged)
@@ -175,8 +180,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Adds to a vote on a corrected day those who count there only by coming, and whom the roll of its meeting has
-    /// present.
+    /// When a vote's date is corrected, adds the members who count on that day only if they attend, and whom the
+    /// meeting's roll lists as present.
     /// </summary>
     /// <param name="followed">the record that the vote follows to that day; null: its own date is corrected</param>
     internal JsonElement WithAttendees(SentForm sent, JsonElement typed, JsonElement? followed)
@@ -297,7 +302,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     private IEnumerable<Mention> EvaluatedSince(SentForm sent)
     {
         var step = sent.Done.Step;
-        // a refusal must not reveal whether the case has passed a restricted step, so there every node counts
+        // a refusal must not reveal whether the case has passed a restricted step, so every node counts if the workflow
+        // has one
         var hasSecrets = Definition.HumanSteps.Any(node => node.Class.IsNeedToKnow());
         var passed = hasSecrets
             ? Definition.Nodes.Keys

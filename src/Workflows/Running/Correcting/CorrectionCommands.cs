@@ -10,7 +10,9 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     /// <summary>The code of the refusal of a correction that would change an outcome, or what has followed.</summary>
     public const string Decides = "correction-decides";
 
-    /// <summary>Why a count that is not final cannot follow a correction of its meeting.</summary>
+    /// <summary>
+    /// The refusal when a meeting is corrected while the count of one of its votes still waits for confirmation.
+    /// </summary>
     public static readonly Refusal Unconfirmed = new(
         Refusal.StaleVersion.Code,
         "Kết quả của hồ sơ đó đang chờ xác nhận; xác nhận xong mới sửa được.",
@@ -29,16 +31,18 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     public bool NeedsConsent { get; init; }
 
     /// <summary>
-    /// It follows an approved correction in another case of the same meeting, so it needs no right and no approval of its own. It
+    /// It follows an approved correction in another case of the same meeting, so it needs no permission and no approval
+    /// of its own. It
     /// writes nothing if the step already agrees.
     /// </summary>
     public bool IsFollowUp { get; init; }
 
-    /// <summary>For the follow-up in a vote: the change of the meeting that has taken it.</summary>
+    /// <summary>For the follow-up in a vote: the change of the meeting at which the vote was taken.</summary>
     public MeetingChange? Meeting { get; init; }
 
     /// <summary>
-    /// For the follow-up in a vote that was entered apart: its meeting, as <c>VoteSheetFields.MeetingOf</c> returns it.
+    /// For the follow-up in a vote that was entered separately: its meeting, as <c>VoteSheetFields.MeetingOf</c>
+    /// returns it.
     /// </summary>
     public JsonElement? SameDayMeeting { get; init; }
 

@@ -14,7 +14,7 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
     public Text? Words { get; init; }
     public VoteRecord? Vote { get; init; }
 
-    /// <summary>The day on which the step really happened; null: its day stays.</summary>
+    /// <summary>The day on which the step really happened; null: its date is unchanged.</summary>
     public DateOnly? On { get; init; }
 
     /// <summary>The name of the person who asked for it; null: the author of the entry did.</summary>
@@ -26,7 +26,9 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
     /// <summary>The items of a meeting that have changed in their own cases.</summary>
     public ImmutableArray<ItemCorrected>? Items { get; init; }
 
-    /// <summary>The same act has just corrected the meeting's form, so both corrections share one sheet.</summary>
+    /// <summary>
+    /// The same user action has just corrected the meeting's form, so both corrections share one sheet.
+    /// </summary>
     public bool? JoinsPrevious { get; init; }
 
     /// <summary>The counts of a meeting's votes that are corrected with its roll, as a form with the rows "items".</summary>
@@ -77,7 +79,7 @@ public sealed record CorrectionDeclined(string Step, string Reason) : CaseEvent
 }
 
 /// <summary>What a correcting paper says of the paper that it corrects.</summary>
-/// <param name="Number">of the corrected paper</param>
+/// <param name="Number">the number of the corrected paper</param>
 public sealed record PaperAmendment(string Number, string Wrong, string Right, string Reason)
 {
     /// <summary>The day of the corrected paper. Null in the entries of earlier releases, which name it by its number alone.</summary>

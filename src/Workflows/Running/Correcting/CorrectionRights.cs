@@ -127,13 +127,17 @@ public sealed class CorrectionRights(
             || @case.Parent?.AnswersClosed is not null
         )
             return Refusal.CaseClosed;
-        // A correction bars the undo of a closing, and that refusal would tell an outsider of the secret step.
+        // A correction bars the undo of a closing, and that refusal would reveal the secret step to a person without
+        // access.
         if (ClosingReasons.Find(@case) is not null && definition.SecretStepsIn(@case).Contains(step))
             return Refusal.CaseClosed;
         return null;
     }
 
-    /// <summary>Returns the meeting from whose roll a step has its number present; null if the step has its own.</summary>
+    /// <summary>
+    /// Returns the meeting whose roll gives the step's number of members present; null if the step records its own
+    /// attendance.
+    /// </summary>
     public static SittingLink? MeetingWithRollOf(CaseState @case, HumanStep step) =>
         WaitingVote.IsRestricted(@case, step) ? null : @case.Visits.GetValueOrDefault(step.Id)?.Sitting;
 
@@ -249,7 +253,7 @@ public sealed class CorrectionRights(
             .After(sent.Entry.Number, history)
             .Any(migrated => migrated.HasChanged(step.Id));
         var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
-        // an outsider reads a secret outcome as an open one whose form is empty
+        // a person without access sees a secret outcome as an ordinary one with an empty form
         var isConcealed =
             hasForm && sent.Data.GetPropertyCount() == 0 && FieldsOf(step, sent).Any(field => field.Required);
         return hasForm

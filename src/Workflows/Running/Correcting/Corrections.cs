@@ -63,7 +63,10 @@ internal sealed class Corrections(Run run) : RunPart(run)
             : Propose(new(correction, effects, rights.OfficersAbove(correct.Step, concerned)));
     }
 
-    /// <summary>Corrects a step after another record of its meeting. Whoever gives the command may be the subject of this case.</summary>
+    /// <summary>
+    /// Corrects a step to match another record of its meeting. Whoever gives the command may be the subject of this
+    /// case.
+    /// </summary>
     internal Decision Follow(CorrectStep follow)
     {
         if (State.WorkItems.Values.Any(item => item.Step == follow.Step && Sitting.UnconfirmedAt(item) is not null))
@@ -101,7 +104,10 @@ internal sealed class Corrections(Run run) : RunPart(run)
             throw new RefusedException(Refusal.ForField(field, "invalid", SittingVotes.BelongsToMeeting(meeting)));
     }
 
-    /// <summary>An applicant is not on the list of members yet, so the author's word is enough for the applicant's details.</summary>
+    /// <summary>
+    /// An applicant is not on the list of members yet, so the author may correct the applicant's details without
+    /// approval.
+    /// </summary>
     private bool IsAboutApplicant(RegisterEffect effect) =>
         effect is MemberEffect { Of: null } && State.Subject.Facts.State == MemberStates.Applicant;
 
@@ -241,7 +247,10 @@ internal sealed class Corrections(Run run) : RunPart(run)
         return (repeatsOriginal ? next with { Letter = "a" } : next).Format(book.Series);
     }
 
-    /// <summary>The correcting paper that has already put these words right. Null: there is none, or a later one has changed them back.</summary>
+    /// <summary>
+    /// The correcting paper that has already corrected these words. Null: there is none, or a later one has changed
+    /// them back.
+    /// </summary>
     private IssuedPaper? SameCorrection(IssuedPaper paper, CorrectPaper correct)
     {
         var issuedSince = Run.EventsSince(1).OfType<PaperIssued>().Reverse().TakeWhile(issued => issued.Paper != paper);

@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Carries a corrected form into what the register and the case say about the subject.</summary>
+/// <summary>Applies a corrected form to the subject's data in the register and in the case.</summary>
 public static class SubjectCorrections
 {
     /// <summary>Returns the subject of a case as the effects of a correction leave it.</summary>
@@ -10,7 +10,8 @@ public static class SubjectCorrections
         effects.Where(effect => effect.Of is null).Aggregate(subject, Apply);
 
     /// <summary>
-    /// Returns the effect that corrects a wrong one; null if more than personal details, the helper or the member record differ.
+    /// Returns the effect that corrects a wrong one; null if more than personal details, the mentor or the member
+    /// record differ.
     /// </summary>
     internal static MemberEffect? Replacing(MemberEffect wrong, MemberEffect right) =>
         (wrong, right) switch
@@ -21,7 +22,7 @@ public static class SubjectCorrections
                 .Without(DetailsOf(original)),
             (MovedIn original, MovedIn corrected) when WithoutDetails(original) == WithoutDetails(corrected) =>
                 DetailsOf(corrected).Without(DetailsOf(original)),
-            // the correct helper replaces the wrong one from the earlier date
+            // the correct mentor replaces the wrong one from the earlier date
             (HelperAssigned original, HelperAssigned corrected) => corrected with
             {
                 From = original.From < corrected.From ? original.From : corrected.From,

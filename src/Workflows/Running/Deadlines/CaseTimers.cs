@@ -136,7 +136,10 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         );
     }
 
-    /// <summary>A handler who suspends a case gains no time against the law.</summary>
+    /// <summary>
+    /// Pauses the statutory deadlines without moving their due dates, so that an assignee gains no time by suspending
+    /// the case.
+    /// </summary>
     internal void KeepStatutoryDays(string reason)
     {
         var statutory = State.Deadlines.Values.Where(timer => timer.Statutory && DeadlineMigration.IsRunning(timer));

@@ -4,7 +4,9 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Moves the days that a formula gives, when the data or the calendar under the formula changes.</summary>
+/// <summary>
+/// Recomputes the due dates that come from a formula, when the data or the calendar that the formula reads changes.
+/// </summary>
 internal sealed class ComputedDates(Run run) : RunPart(run)
 {
     /// <summary>

@@ -116,8 +116,9 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Marks the reminders that are already in the past as sent, so that they are not sent late. A statutory limit that
-    /// turns out to be over already keeps its reminders after the due date: nobody has been notified of the delay yet.
+    /// Marks the reminders that are already in the past as sent, so that they are not sent late. If a statutory
+    /// deadline has already passed, its reminders after the due date are still sent, because nobody has been notified
+    /// of the delay yet.
     /// </summary>
     private Deadline SkipPastReminders(Deadline deadline)
     {
@@ -164,7 +165,10 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Next = null,
         };
 
-    /// <summary>Resumes a deadline with the working days that were left, or as late as it was. A fixed date does not move.</summary>
+    /// <summary>
+    /// Resumes a deadline with the same number of working days left, or overdue, as when it was paused. A fixed date
+    /// does not move.
+    /// </summary>
     /// <param name="since">the day on which the pause began; null: only the days left are known</param>
     internal Deadline Resume(Deadline deadline, DateOnly? since)
     {

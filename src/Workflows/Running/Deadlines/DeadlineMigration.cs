@@ -199,7 +199,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     internal static bool IsRunning(Deadline deadline) =>
         deadline is { Reminder: null, IsWait: false, RestingWith: null };
 
-    /// <summary>Sends one email to the handlers when the due date changed although nobody acted in the case.</summary>
+    /// <summary>Sends one email to the assignees when the due date changed although nobody acted in the case.</summary>
     /// <param name="readers">set if the new version was undone; only these people have read about its due date</param>
     internal void NotifyHandlers(Deadline deadline, DateOnly previousDue, ImmutableHashSet<PersonId>? readers = null)
     {

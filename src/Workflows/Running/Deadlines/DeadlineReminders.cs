@@ -10,7 +10,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
 {
     /// <summary>
     /// Several rows are due at once if they share a day, or if the host was down. Everybody whom they name is reminded.
-    /// A row without a sentence leaves out the people whom a later row reminds anyway.
+    /// A row without a custom message leaves out the people whom a later row reminds anyway.
     /// </summary>
     internal void SendDue(Deadline deadline)
     {
@@ -102,8 +102,8 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         StepContext.Try(() => find().ToArray(), out _) ?? [];
 
     /// <summary>
-    /// The open work that a deadline waits for. The history names who was reminded, so an open span leaves out secret
-    /// steps. A secret span leaves out open steps, whose assignees must not learn of it.
+    /// The open work that a deadline waits for. The history names who was reminded, so a span that is not secret leaves
+    /// out secret steps. A secret span leaves out the other steps, whose assignees must not learn of it.
     /// </summary>
     private IEnumerable<WorkItem> WorkUnder(Deadline deadline)
     {

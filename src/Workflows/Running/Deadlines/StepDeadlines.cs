@@ -201,7 +201,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Marks the deadlines that this command has moved into the past. Their reminders keep to the former due date.</summary>
+    /// <summary>
+    /// Marks the deadlines that this command has moved into the past. Their reminders still follow the former due date.
+    /// </summary>
     internal void ExcuseNewDelays()
     {
         foreach (var deadline in State.Deadlines.Values.Where(timer => timer is { Reminder: null, IsWait: false }))

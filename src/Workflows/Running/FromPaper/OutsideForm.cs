@@ -108,7 +108,10 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             ]
             : [];
 
-    /// <summary>A meeting without a result sends no paper, and the province proposes to nobody if it may decide.</summary>
+    /// <summary>
+    /// Leaves out the outcomes of a meeting without a result, because such a meeting sends no paper. If the province
+    /// may decide, the outcome that only proposes is left out too.
+    /// </summary>
     private static IEnumerable<Outcome> OutcomesOf(HumanStep step)
     {
         var mayDecide = step.RuleOfGrades is not null && step.Outcome(GradedVote.Decided) is not null;
@@ -185,7 +188,10 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             ? context.Rule(rule).Grades.Find(id)
             : null;
 
-    /// <summary>The paper that the step would issue. Later steps cite it, and the dossier has it.</summary>
+    /// <summary>
+    /// Records the province's paper in place of the one that the step would issue, so that later steps can cite it and
+    /// the dossier has it.
+    /// </summary>
     private ImmutableArray<CaseEvent> Received(StepContext context, Outcome chosen, string number, DateOnly day)
     {
         if (Original.Issues is not { } document || chosen.Id != DocumentStep.Issued)

@@ -22,13 +22,18 @@ internal sealed class OutsideSteps(Run run) : RunPart(run)
         return found.Any() && found.All(who => Includes(who, acting, before));
     }
 
-    /// <summary>Whether an alternative names a post of such a province. The administrator's post is there only by form.</summary>
+    /// <summary>
+    /// Whether an alternative names a post of such a province. The administrator's post does not count: it is placed
+    /// there only formally.
+    /// </summary>
     internal bool Includes(Definitions.Who who, OrganisationId? acting, OrganisationId? before) =>
         IsProvinceOutside
         && who is { Person: null, Role: not (null or Roles.Administrator) }
         && Facts.Organisations.IsOutside(Run.Routing.PlaceOf(who, acting, before), Today);
 
-    /// <summary>Returns the step of a task as its form is asked: as it is defined, or as an entry from the province's paper.</summary>
+    /// <summary>
+    /// Returns the step whose form the task shows: the defined step, or an entry from the province's paper.
+    /// </summary>
     internal HumanStep StepOf(WorkItem item)
     {
         var step = Definition.Step(item.Step);

@@ -26,7 +26,7 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
         var accepted = Run.Completion.Enter(item, step, done, AsPaper);
         if (accepted.Answer is { Outcome: Answer.Rerouted, Explanation: { } reason })
             return Decision.Refuse(Refusal.ForField(step.EventDate!, PaperEntryRights.NotFromPaper.Code, reason));
-        // whatever ends a case has decided it
+        // a step that ends the case counts as a decision, and decisions cannot be entered from paper
         RefuseUnless(!accepted.State.IsClosed, PaperEntryRights.NotFromPaper);
         return accepted;
     }

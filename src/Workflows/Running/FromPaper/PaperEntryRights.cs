@@ -86,7 +86,10 @@ public static class PaperEntryRights
             && !decisions.Contains(step.Id);
     }
 
-    /// <summary>A finished paper has moved the case on. It has not returned, suspended, moved or stopped it.</summary>
+    /// <summary>
+    /// Only an outcome that advances the case may be entered from paper, not one that returns, suspends, moves or stops
+    /// it.
+    /// </summary>
     internal static bool Allows(Outcome outcome) =>
         outcome
             is { ReturnsTo.IsEmpty: true, Supplement: false, Final: false, CommentRequired: false, DidNotHappen: false }

@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Changes the form of a step for an entry from paper: it asks for the day, guesses nothing, and spares the paper's own text.</summary>
+/// <summary>
+/// Adapts the form of a step for an entry from paper. The form asks for the date, does not prefill today's date or the
+/// next number, and does not require text that is only the paper's wording.
+/// </summary>
 internal static class PaperForms
 {
     private static readonly Field Day = new(
@@ -29,7 +32,7 @@ internal static class PaperForms
             return IsOnlyWording(field) ? field with { Required = false, RequiredWhen = null } : field;
         }
 
-        // the first form says whom the case is about, and a paper has a number
+        // the first form's text stays required because it says whom the case is about; so does a paper's number
         bool IsOnlyWording(Field field) =>
             field.Type is FieldType.Text or FieldType.LongText
             && !step.Opens

@@ -144,7 +144,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         var canHoldToken = Definition.Nodes.GetValueOrDefault(place) switch
         {
             { Holds: true } or FlowJoin or FlowFork => true,
-            // any other node will do if it forked by two lines of one port, or if the token is parked there
+            // any other node is accepted if it has forked (two lines from one port), or if a fault has parked the token
+            // there
             { } other => State.Scopes.Values.Any(scope => scope.Fork == node)
                 || State.Tokens.Values.Any(token => token.Node == node && token.Fault is not null)
                     && other is not UnknownNode,

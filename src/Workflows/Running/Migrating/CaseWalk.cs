@@ -22,7 +22,8 @@ internal sealed class CaseWalk
 
     /// <param name="run">the case under the version to follow</param>
     /// <param name="placeOf">the node of that version at which a token waits</param>
-    /// <param name="keepsRoute">whether the route that the case took at a node still applies; if not, its conditions are asked now</param>
+    /// <param name="keepsRoute">whether the route that the case took at a node still applies; if not, its conditions
+    /// are evaluated now</param>
     public CaseWalk(Run run, RoutesTaken taken, Func<Token, string> placeOf, Func<Node, bool> keepsRoute)
     {
         this.run = run;

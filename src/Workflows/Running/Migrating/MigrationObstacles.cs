@@ -17,8 +17,8 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
     private Definition Next => run.Definition;
 
     /// <summary>
-    /// Refuses every case that may have come to a changed restricted step, whether it has or not. So it tells nothing about the case
-    /// that it stays. Ask this before anything that depends on where the case really is.
+    /// Refuses every case that may have come to a changed restricted step, whether it has or not. So the refusal
+    /// reveals nothing about the case. Call this before any check that depends on where the case really is.
     /// </summary>
     public Refusal? FindSecretObstacle()
     {
@@ -43,7 +43,7 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
 
     /// <summary>
     /// Walks both versions. What the walk misses in the case's own version, such as a step that an interrupt has closed or a repair has
-    /// passed over, is not the new version's doing.
+    /// passed over, is not caused by the new version.
     /// </summary>
     private Refusal? ObstacleOnPath()
     {

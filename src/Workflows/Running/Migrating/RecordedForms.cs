@@ -6,7 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Checks that what a case has recorded would also do in a new version. A form is judged by that version and by the one on which
+/// Checks that what a case has recorded would also be valid in a new version. A form is judged by that version and by
+/// the one on which
 /// it was filled in, and only what the new version adds counts. So a date that has become old since then is no obstacle.
 /// </summary>
 /// <param name="run">the case under the new version</param>
@@ -14,8 +15,8 @@ internal sealed class RecordedForms(Run run, Definition from)
 {
     private static readonly ConditionalWeakTable<Definition, Mention[]> MentionCache = [];
 
-    /// <summary>Something that a version wants of a form.</summary>
-    /// <param name="Key">the same in every version that wants the same</param>
+    /// <summary>Something that a version requires of a form.</summary>
+    /// <param name="Key">identifies the requirement across versions</param>
     private sealed record Demand(string Key, Refusal IfNew);
 
     /// <param name="Part">for an unfinished step: which of its parts are filled in</param>
@@ -138,7 +139,10 @@ internal sealed class RecordedForms(Run run, Definition from)
             .OfType<DossierLine>()
             .Where(line => line.When?.Holds(values) != false);
 
-    /// <summary>Finds a new optional field that the workflow reads. Nobody was asked for it, so its being empty means nothing.</summary>
+    /// <summary>
+    /// Finds a new optional field that the workflow reads. Nobody was asked for it, so an empty value is not a real
+    /// answer.
+    /// </summary>
     private Refusal? UnaskedField(HumanStep step, IEnumerable<(string Path, Field Field)> askedThen, Form form) =>
         AskedFields(run, step, form)
             .ExceptBy(askedThen.Select(named => named.Path), named => named.Path)

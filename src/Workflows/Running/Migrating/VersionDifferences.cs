@@ -48,7 +48,9 @@ internal sealed class VersionDifferences
     /// <summary>Whether every case takes the same path, and is asked the same, in both versions.</summary>
     public bool KeepsAllPaths { get; }
 
-    /// <summary>The nodes at which it could depend on something restricted or private whether a case fits the next version.</summary>
+    /// <summary>
+    /// The changed nodes at which restricted or private data could decide whether a case fits the next version.
+    /// </summary>
     public ImmutableHashSet<string> ChangedSecrets =>
         field ??= [.. from.Nodes.Keys.Union(next.Nodes.Keys).Where(IsChangedSecret)];
 

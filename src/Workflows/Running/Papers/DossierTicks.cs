@@ -27,7 +27,9 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Returns the open papers that a finished step required, and that have been marked as missing since.</summary>
+    /// <summary>
+    /// Returns the unrestricted papers that a finished step required, and that have been marked as missing since.
+    /// </summary>
     /// <param name="ticks">the lines that are being changed now</param>
     internal IEnumerable<(string Code, Text Sentence)> GoneMissing(
         IValues values,

@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Adds scans to a line of the dossier, and takes them off.</summary>
+/// <summary>Adds scans to a line of the dossier, and removes them.</summary>
 internal sealed class ScanFiles(Run run) : RunPart(run)
 {
     /// <summary>The maximum number of files at a time. A longer paper should be scanned into one file.</summary>

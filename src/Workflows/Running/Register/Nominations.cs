@@ -99,6 +99,6 @@ internal static class Nominations
                 yield return ($"{id}[{index}].{column}", new PersonId(inRow));
     }
 
-    /// <summary>Nobody could answer a refusal at a field that they cannot change.</summary>
+    /// <summary>Read-only fields are skipped, because the user could not fix an error in them.</summary>
     private static bool IsChosen(Field? field) => field is { Type: FieldType.Member, ReadOnly: false };
 }

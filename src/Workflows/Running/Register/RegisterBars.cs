@@ -7,7 +7,8 @@ namespace Procedures.Running;
 
 /// <summary>
 /// Asks <see cref="Eligibility"/> for a case: when it is opened, when a form names a person, and when the register is
-/// changed. Of a bar, the actor learns only with whom to speak. A barring case is notified of the attempt.
+/// changed. If a bar applies, the actor learns only whom to contact. The case that causes the bar is notified of the
+/// attempt.
 /// </summary>
 internal sealed class RegisterBars(Run run) : RunPart(run)
 {
@@ -23,7 +24,8 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         );
 
     /// <summary>
-    /// Nobody knows the future, and the register may begin after the day. In both cases today's record counts.
+    /// Returns the member's record on a day. Today's record is used for a future day, and for a day before the register
+    /// begins.
     /// </summary>
     private MemberRecord? RecordOf(PersonId person, DateOnly on) =>
         (on < Today ? Facts.Member(person, on) : null) ?? Run.PendingRegister.Member(person);
@@ -71,7 +73,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         foreach (var (path, person, purpose) in nominations)
             if (!errors.Has(path) && Eligibility.CauseAgainst(purpose, RowOf(person, purpose, on), on) is { } cause)
                 errors.Add(path, SentenceOf(person, purpose, cause, on));
-        // only a form that would otherwise be recorded learns of a bar, so nobody can try names without consequence
+        // a bar is reported only if the form is otherwise valid, so nobody can try out names without consequence
         if (!errors.IsEmpty || Run.Access.IsReview)
             return;
         foreach (var (path, person, purpose) in nominations)
@@ -125,13 +127,15 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// An election asked when it made its list, and its result is a fact. A post that is given back is not a new one.
+    /// An elected person is not barred: the election checked the bars when it made its list, and its result stands. A
+    /// post that is given back does not count as a new one.
     /// </summary>
     private bool IsBarredFromOffice(PersonId person, TreeEffect given) =>
         !WasElected(person) && IsBarred(Purpose.Post, person, given.From) && !IsGivenBack(person, given);
 
     /// <summary>
-    /// Gives nothing back to people who were removed from office meanwhile. Null: nothing of the effect is left.
+    /// Changes the effect so that it restores no post or seat to people who were removed from office in the meantime.
+    /// Null: nothing of the effect is left.
     /// </summary>
     internal RegisterEffect? WithoutRemoved(RegisterEffect? effect)
     {

@@ -134,7 +134,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             )
             : null;
 
-    /// <summary>A case follows its ended organisation to the successor. It must not dissolve, rename or elect that one instead.</summary>
+    /// <summary>
+    /// A case follows its ended organisation to the successor. Returns an error if it would then dissolve or rename the
+    /// successor, or fill its seats.
+    /// </summary>
     private Text? SuccessorError(RegisterEffect effect)
     {
         if (
@@ -158,7 +161,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Names only somebody who was chosen for an office. A merger moves everybody, so a name would reveal a case.
+    /// The refusal names the barred person only if that person was chosen for an office. A merger moves everybody, so a
+    /// name there would reveal that a case exists.
     /// </summary>
     private Text BarredSentence(RegisterEffect effect, PersonId person)
     {

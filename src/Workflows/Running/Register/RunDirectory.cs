@@ -122,7 +122,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
         );
     }
 
-    // While a move is being checked, the target cell's roll is used, because that cell appoints the new helper.
+    // While a move is being checked, the target cell's roll is used, because that cell appoints the new mentor.
     private ImmutableArray<RollMember> Roll() => RollOf(run.Moves.MovesTo ?? run.State.Organisation);
 
     private ImmutableArray<RollMember> RollOf(OrganisationId cell) => OnTheDay(day => run.Facts.Roll(cell, day));

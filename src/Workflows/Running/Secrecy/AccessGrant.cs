@@ -3,11 +3,11 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>A dated row of a circle, which is the access list of a restricted case. Despite the name, it may also deny access.</summary>
+/// <summary>A dated row in the access list of a restricted case. Despite the name, it may also deny access.</summary>
 /// <param name="Person">
 /// null: whoever holds an inspection post of the organisation, or with <see cref="Keeps"/> a post of its organisation board
 /// </param>
-/// <param name="Role">the post through which the person joined the circle; losing it ends the access</param>
+/// <param name="Role">the post through which the person got access; losing it ends the access</param>
 /// <param name="Organisation">the organisation for which the person acts in the case</param>
 /// <param name="As">
 /// why the person is listed: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/> (requested access),

@@ -6,11 +6,11 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Keeps the circle (the people with access to a restricted case) up to date. Every entry records who gains or loses access.
+/// Keeps the access list of a restricted case up to date. Every entry records who gains or loses access.
 /// </summary>
 internal sealed class CaseAccess(Run run) : RunPart(run)
 {
-    /// <summary>For this long, a person who has just sent something may still see it and take it back.</summary>
+    /// <summary>For this long, a person who has just sent something may still see it and undo it.</summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromHours(1);
 
     internal void Update()
@@ -34,7 +34,8 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Returns the circle of an open case: the people with open work, those admitted for a time, and recent actors. New rows have no id yet.
+    /// Returns the access list of an open case: the people with open work, those admitted for a time, and recent
+    /// actors. New rows have no id yet.
     /// </summary>
     private ImmutableArray<AccessGrant> WhileOpen(ImmutableArray<AccessGrant> previous)
     {
@@ -94,7 +95,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Returns the circle of a closed case. Its last members may read it for a while. After that, the inspection
+    /// Returns the access list of a closed case. Its last members may read it for a while. After that, the inspection
     /// commission of the deciding body may.
     /// </summary>
     private ImmutableArray<AccessGrant> OnceClosed(ImmutableArray<AccessGrant> previous)
@@ -157,7 +158,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         {
             foreach (var assignee in item.Assignees)
                 yield return Handling(assignee, assignee.How == Routing.AsPerson ? commission : assignee.Organisation);
-            // delegated work and a disputed count both go back, so the people who had them stay in the circle
+            // delegated work and a disputed count both go back, so the people who had them keep their access
             if (item.DelegatedBy is { } delegator && item.Assignees is [.., var colleague])
                 yield return CreateGrant(
                     delegator,

@@ -54,7 +54,10 @@ public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseComman
         group follow.Command by follow.Meeting into ofMeeting
         select (ofMeeting.Key, ofMeeting.First() with { Votes = [.. ofMeeting.SelectMany(follow => follow.Votes)] });
 
-    /// <summary>What was said about another step of the case may be private, so the minutes do not get it.</summary>
+    /// <summary>
+    /// Returns only a reason that was given for the vote itself. A reason for another step may be private, so it stays
+    /// out of the minutes.
+    /// </summary>
     private static string? ReasonIn(Accepted step, string vote) =>
         step.Events.OfType<StepCorrected>().FirstOrDefault(corrected => corrected.Step == vote)?.Reason
         ?? step.Events.OfType<CaseRewound>().FirstOrDefault(rewound => rewound.Step == vote)?.Reason;

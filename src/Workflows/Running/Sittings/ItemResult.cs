@@ -31,7 +31,7 @@ public sealed record ItemResult(string Fate, Text Words)
         new("Kết quả đã hủy, chờ ghi lại", "The result is void, and has not been entered again")
     );
 
-    /// <summary>What looks wrong in an item that is not written yet, such as the order of its dates.</summary>
+    /// <summary>What looks wrong in an item that is not recorded yet, such as the order of its dates.</summary>
     public Text? Warning { get; init; }
 
     /// <summary>Why its count was refused, or what it still waits for.</summary>

@@ -7,7 +7,7 @@ public sealed record AgendaChanged(ImmutableArray<AgendaItem> Items, int Added, 
     public override CaseState ApplyTo(CaseState @case) => @case with { Agenda = Items };
 }
 
-/// <summary>Other cases have continued with the results, so the sitting cannot be taken back.</summary>
+/// <summary>Other cases have continued with the results, so the sitting cannot be undone.</summary>
 public sealed record SittingRecorded : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
@@ -19,7 +19,7 @@ public sealed record PlacedAtSitting(int WorkItem, string Step, SittingLink Sitt
         @case.WithWorkItem(@case.WorkItems[WorkItem] with { Sitting = Sitting });
 }
 
-/// <summary>A sitting has put a vote off. The vote stays open, and its deadlines run on.</summary>
+/// <summary>A sitting has postponed a vote. The vote stays open, and its deadlines run on.</summary>
 public sealed record VotePutOff(int WorkItem, string Step, SittingLink Sitting, DateOnly To, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>

@@ -127,7 +127,8 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Corrects the restricted votes of a sitting. If one cannot follow in full, whoever entered it is told.
+    /// Corrects the restricted votes of a sitting. If a vote cannot take over all the changes, whoever entered it is
+    /// notified.
     /// </summary>
     internal Decision FollowSitting(FollowSitting follow)
     {

@@ -145,7 +145,9 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>Being asked opens the case to a member, so the person concerned is not asked and counts as absent.</summary>
+    /// <summary>
+    /// A member who is asked can see the case, so the person concerned is not asked and counts as absent.
+    /// </summary>
     private IEnumerable<VoteBaseMember> MembersToAsk(HumanStep step) =>
         Run.Bodies.BaseOf(step.Voters!, Today, Attendance.Unknown).Counted.Where(member => member.Member != Concerned);
 

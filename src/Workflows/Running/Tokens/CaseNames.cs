@@ -47,7 +47,8 @@ internal sealed class CaseNames(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// A paper must not depend on <see cref="FollowDetails"/> having arrived. A shared sheet is left out, because it would read the
+    /// Refreshes the subject for a step that has a paper, so that the paper is right even if
+    /// <see cref="FollowDetails"/> has not run yet. A shared sheet is left out, because it would read the
     /// register once for each row.
     /// </summary>
     internal void FollowRename(HumanStep step)

@@ -99,7 +99,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         )
             throw new RefusedException(Refusal.ForField("subject", "kept-elsewhere", elsewhere));
         RefuseUnless(Definition.Start.Daily is not { } daily || daily.Members.Holds(Values()), PersonNotEligible);
-        // a campaign has asked on its own counting day
+        // a campaign has already checked eligibility, as of its own counting day
         if (open.Parent is null)
             Run.Bars.RequireSubjectEligible();
     }

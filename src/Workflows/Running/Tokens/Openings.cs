@@ -193,8 +193,8 @@ internal sealed class OpeningCheck(
     }
 
     /// <summary>
-    /// Returns the words of a suggestion. Only an inspection post may know every sanction, so other posts get neutral
-    /// words if the reason depends on one.
+    /// Returns the text of a suggestion. Only an inspection post may know every sanction, so other posts get a neutral
+    /// text if the reason depends on one.
     /// </summary>
     private Text WordsFor(string role, Opening opening)
     {

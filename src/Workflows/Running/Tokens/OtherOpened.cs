@@ -10,6 +10,6 @@ public sealed record OtherOpened(
     JsonElement Data
 ) : CaseEvent
 {
-    // this cannot be taken back, because others already have work in the new case
+    // this cannot be undone, because others already have work in the new case
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 }

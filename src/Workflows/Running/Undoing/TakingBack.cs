@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Takes back the actor's own last completion, and brings a restored state up to date.</summary>
+/// <summary>Undoes the actor's own last completion, and brings a restored state up to date.</summary>
 internal sealed class TakingBack(Run run) : RunPart(run)
 {
     internal Decision TakeBack(TakeBack takeBack)
@@ -19,7 +19,8 @@ internal sealed class TakingBack(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Lets the author still take back the last completion, if this entry has changed only names, assignees, due dates or the version.
+    /// Lets the author still undo the last completion, if this entry has changed only names, assignees, due dates or
+    /// the version.
     /// </summary>
     internal void PreserveUndo()
     {

@@ -21,7 +21,9 @@ public sealed record CaseRewound(string? Step, int Entry, string Reason, CaseSta
     public override CaseState ApplyTo(CaseState @case) => TakenBack.Restore(Before, @case);
 }
 
-/// <summary>The register takes back what the case wrote from an entry on. The host adds its rows in the same transaction.</summary>
+/// <summary>
+/// The register undoes what the case wrote from an entry on. The host adds its rows in the same transaction.
+/// </summary>
 public sealed record RegisterUndone(
     int Entry,
     ImmutableArray<PersonId> People,
@@ -33,7 +35,7 @@ public sealed record RegisterUndone(
 
     public override CaseState ApplyTo(CaseState @case) => @case;
 
-    /// <summary>The causes of the rows that are taken back.</summary>
+    /// <summary>The causes of the rows that are undone.</summary>
     /// <param name="last">the last entry before this event</param>
     public HashSet<string> Causes(CaseId @case, int last) =>
         [

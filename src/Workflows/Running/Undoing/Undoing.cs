@@ -138,7 +138,9 @@ internal sealed class Undoing(Run run) : RunPart(run)
                 .Where(code => !Definition.Papers.Any(paper => paper.Code == code && paper.List)),
         ];
 
-    /// <summary>Takes back members' rows and records. Posts and organisations stay: others may have acted through them.</summary>
+    /// <summary>
+    /// Undoes members' rows and records. Posts and organisations stay: others may have acted through them.
+    /// </summary>
     private void UndoRegister(int since)
     {
         var corrections = new KeptCorrections(Facts.History(), since);

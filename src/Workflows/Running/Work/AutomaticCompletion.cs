@@ -5,7 +5,8 @@ namespace Procedures.Running;
 
 /// <summary>
 /// Completes work when nobody has done it by its day. For example, an invitation is sent, or a suspension ends.
-/// It stores only what follows from the case. A draft was never sent, and a constant is only a suggestion to a person.
+/// It stores only values that follow from the case. It ignores drafts, which nobody has sent, and constant prefills,
+/// which are only suggestions for a person.
 /// </summary>
 internal sealed class AutomaticCompletion(Run run) : RunPart(run)
 {

@@ -148,7 +148,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     private void EndTimers(Ending ending, StepContext context)
     {
         Run.Reminders.EndReminders(ending.Item);
-        // a step that loops back keeps its deadline, unless it is put off to another day and counted from there
+        // a step that loops back keeps its deadline, unless it is postponed to another day and counted from there
         var isPutOff = ending.Outcome is { ReturnsToItself: true, Unfinished: true };
         if (ending.Outcome.Supplement)
             Run.Deadlines.PauseForSupplement(ending.Item, ending.On);

@@ -52,7 +52,9 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
     internal bool WaitsFor(PersonId second, WorkItem item, CompleteWorkItem done) =>
         Facts.HasAccount(second) && (done.FromPaper is null || !Run.PaperEntries.IsOfficerFor(item));
 
-    /// <summary>Returns the step as it asks about a second person without an account.</summary>
+    /// <summary>
+    /// Returns the step with the question whether a second person without an account has signed on paper.
+    /// </summary>
     internal static HumanStep WithQuestion(HumanStep step) =>
         step.IsConfirmed && step.Field(PaperConfirmation.Id) is { } stored
             ? step with
@@ -61,7 +63,10 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
             }
             : step;
 
-    /// <summary>Returns the form as it is recorded. Unless it says that a second person without an account has signed, they have not.</summary>
+    /// <summary>
+    /// Returns the form as it is recorded. A second person without an account counts as not having signed, unless the
+    /// form says that they have.
+    /// </summary>
     internal JsonElement WithPaperConfirmation(HumanStep step, JsonElement data, bool mustAnswer, Errors errors)
     {
         if (!step.IsConfirmed)
@@ -132,7 +137,9 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         Run.Rerouting.UpdateAssignees(State.WorkItems[item.Id], Reason);
     }
 
-    /// <summary>Whoever entered a sheet may take it back until it is confirmed. What a sitting has decided stays.</summary>
+    /// <summary>
+    /// Whoever entered a sheet may undo that until it is confirmed. What a sitting has decided stays.
+    /// </summary>
     internal Accepted TakeBack(WorkItem item)
     {
         var isOfSitting =

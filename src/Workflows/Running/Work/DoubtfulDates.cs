@@ -3,7 +3,9 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Questions the dates of any form that are probably typing mistakes, such as 2072 for 2027. It refuses nothing.</summary>
+/// <summary>
+/// Warns about dates in a form that are probably typing mistakes, such as 2072 for 2027. It refuses nothing.
+/// </summary>
 internal sealed class DoubtfulDates(Facts facts, DateOnly today)
 {
     private const string FarAheadRule = "date.far-ahead";

@@ -104,7 +104,7 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         return step is Meeting && dated[previous].Step is DocumentStep ? null : FaultIfBefore(dated[previous], day);
     }
 
-    /// <summary>Returns a fault if the day is before the date that somebody entered for an open step.</summary>
+    /// <summary>Returns a fault if the day is before the date that somebody entered for an unrestricted step.</summary>
     internal Text? FaultIfBefore(string step, DateOnly day) =>
         DatedVisits().FirstOrDefault(dated => dated.Step.Id == step && !dated.Step.Class.IsNeedToKnow()) is { } earlier
             ? FaultIfBefore(earlier, day)
@@ -141,11 +141,14 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>A warning must not reveal a restricted step to somebody who works on an open one.</summary>
+    /// <summary>A warning must not reveal a restricted step to somebody who works on an unrestricted one.</summary>
     private static bool MayBeNamed(HumanStep other, HumanStep current) =>
         other.Id != current.Id && !other.Class.IsNeedToKnow();
 
-    /// <summary>A step that returned the case is earlier only by the day of entry, so a returned task has none.</summary>
+    /// <summary>
+    /// A returned task has no steps before it: the step that returned the case was entered earlier, but its date may be
+    /// later.
+    /// </summary>
     private IEnumerable<string> StepsBefore(WorkItem item) =>
         item.Returned is null ? StepsBefore(State.Tokens.GetValueOrDefault(item.Token)?.From) : [];
 

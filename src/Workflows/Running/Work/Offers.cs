@@ -10,7 +10,7 @@ internal sealed class Offers(Run run) : RunPart(run)
     internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false) =>
         Offer(item, typed, Run.Outside.StepOf(item), isLike);
 
-    /// <param name="step">the task's step, as its form is asked</param>
+    /// <param name="step">the task's step, with the fields that its form shows</param>
     internal Offer Offer(WorkItem item, JsonElement? typed, HumanStep step, bool isLike = false)
     {
         var isConfirmation = item.Pending is not null;

@@ -7,7 +7,7 @@ namespace Procedures.Running;
 
 /// <summary>
 /// Nobody chairs, takes the minutes of, counts, enters or confirms a vote about themselves. The form's stand-in does it
-/// for them. Every way of recording or correcting a vote asks here.
+/// for them. All code that records or corrects a vote uses these checks.
 /// </summary>
 internal sealed class Recusal(Run run) : RunPart(run)
 {
@@ -60,7 +60,10 @@ internal sealed class Recusal(Run run) : RunPart(run)
             ? null
             : CandidatesFor(duty, context).Cast<PersonId?>().FirstOrDefault();
 
-    /// <summary>Whether a form may suggest this person for a duty. On a shared sheet, they have it for the other rows.</summary>
+    /// <summary>
+    /// Whether a form may suggest this person for a duty. On a shared sheet, the person concerned may be suggested,
+    /// because they have the duty for the other rows.
+    /// </summary>
     internal bool MaySuggest(HumanStep step, string duty, Value person)
     {
         if (duty == SecondPerson && person.Whole == By.Person?.Value)

@@ -8,7 +8,7 @@ namespace Procedures.Running;
 internal sealed class SharedSheets(Run run) : RunPart(run)
 {
     /// <summary>Returns the row of a step's work on its shared sheet; null if the work has its own form.</summary>
-    /// <param name="before">the previous row; if it was put off, it stays put off</param>
+    /// <param name="before">the previous row; if it was postponed, it stays postponed</param>
     internal SheetRow? RowOf(HumanStep step, Token token, SheetRow? before = null)
     {
         if (step.Together is not { } sheet || Run.Outside.Includes(step, token))

@@ -18,10 +18,12 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
     /// <summary>The highest campaign that counts this row's case and covers the sheet's organisation. Rows of different campaigns are on different sheets.</summary>
     public CaseId? Campaign { get; init; }
 
-    /// <summary>The day to which somebody has put it off; the others of its sheet do not wait for it.</summary>
+    /// <summary>The day to which somebody has postponed it; the others of its sheet do not wait for it.</summary>
     public DateOnly? PutOff { get; init; }
 
-    /// <summary>The sheet that the row is on. Rows that were put off get a separate sheet for each new date.</summary>
+    /// <summary>
+    /// The sheet that the row is on. Rows that were postponed get a separate sheet for each new date.
+    /// </summary>
     [JsonIgnore]
     public SheetKey Key => new(Sheet, Organisation, PutOff) { Campaign = Campaign };
 
@@ -42,7 +44,7 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
 }
 
 /// <summary>One sheet: what an organisation does together at one sitting.</summary>
-/// <param name="On">the day to which these rows were put off; null: the next sitting, whenever it is</param>
+/// <param name="On">the day to which these rows were postponed; null: the next sitting, whenever it is</param>
 public readonly record struct SheetKey(string Sheet, OrganisationId Organisation, DateOnly? On)
 {
     /// <summary>The case that launched the campaign of these rows; null: they belong to none.</summary>
@@ -77,8 +79,8 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
     }
 }
 
-/// <summary>A work item's row on a shared sheet has moved, or was put off.</summary>
-/// <param name="Reason">why it was put off; null: it followed its case</param>
+/// <summary>A work item's row on a shared sheet has moved, or was postponed.</summary>
+/// <param name="Reason">why it was postponed; null: it followed its case</param>
 public sealed record SheetRowMoved(int WorkItem, string Step, SheetRow Row, string? Reason = null) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)

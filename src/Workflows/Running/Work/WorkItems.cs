@@ -58,7 +58,10 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
             Run.Reminders.Schedule(day, Deadline.ByItself, State.WorkItems[id]);
     }
 
-    /// <summary>A draft from before a part was voided must be reviewed. So later tasks begin with a version that it cannot have.</summary>
+    /// <summary>
+    /// A draft from before a part was voided must be reviewed. So later tasks of the step begin with a version number
+    /// that no such draft can have.
+    /// </summary>
     private int FirstVersionAt(HumanStep step) =>
         State.PartsOf(step.Id).Any(part => part.Voided is not null) ? State.Version + 1 : 1;
 

@@ -50,7 +50,9 @@ public sealed record MoveRehearsal(
         return Cases.Any(real => causes.All(path => IsSameIn(real, invented, path, next)));
     }
 
-    /// <summary>Secret and private values are never compared, because the result would tell something about them.</summary>
+    /// <summary>
+    /// Secret and private values are never compared, because the result would reveal something about them.
+    /// </summary>
     private bool IsSameIn(CaseState real, CaseState invented, Reference path, Definition next)
     {
         if (next.FieldAt(path) is not var (step, field))

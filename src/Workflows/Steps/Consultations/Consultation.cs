@@ -37,7 +37,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     /// <summary>The form of an answer, as it is configured.</summary>
     public ImmutableArray<Field> Form { get; init; } = [];
 
-    /// <summary>What may be answered.</summary>
+    /// <summary>The answers from which a respondent chooses.</summary>
     public ImmutableArray<Outcome> Answers { get; init; } = [];
     internal bool HasReceipts => Asked.Receipts is not null;
 
@@ -56,7 +56,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal override CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today)
     {
         var launched = base.Launched(@case, facts, values, today);
-        // a question has no period, because one organisation may be asked twice in a month
+        // a consultation has no period, because one organisation may be asked twice in a month
         return launched with
         {
             Period = null,

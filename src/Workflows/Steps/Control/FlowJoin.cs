@@ -9,7 +9,7 @@ public sealed record FlowJoin(string Id, Text Label, JoinMode Mode) : Node(Id, L
     public override string Kind => "join";
     public override string TypeName => "Elsa.FlowJoin";
 
-    /// <summary>The token stays until the branches that are waited for have come.</summary>
+    /// <summary>The token stays here until the required branches have arrived.</summary>
     internal override void Arrive(Run run, Token token, Returned? returned) { }
 }
 

@@ -3,7 +3,10 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>Takes the port of the case that holds, or of every case that holds; <see cref="Default"/> when none does.</summary>
+/// <summary>
+/// Takes the port of the first condition that is met, or of all that are met. If none is met, it takes
+/// <see cref="Default"/>.
+/// </summary>
 public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase> Cases, bool MatchAny)
     : Node(Id, Label)
 {

@@ -11,7 +11,10 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     public const string Complete = "complete",
         Incomplete = "incomplete";
 
-    /// <summary>The two parts. Somebody reviews the scope and launches. Then the scope can be adjusted until the system ends the step.</summary>
+    /// <summary>
+    /// The two parts of the step. First somebody reviews the scope and launches the campaign. Then the scope can be
+    /// adjusted until the system ends the step.
+    /// </summary>
     public const string Launching = "launch",
         Adjusting = "adjust";
 
@@ -26,6 +29,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     internal static readonly Part AdjustPart = new(Adjusting, new("Điều chỉnh phạm vi", "Adjust the scope"));
 
     public override string Kind => "sub-cases";
+    /// <summary>The campaign's settings: which cases it opens, their milestones, and what it waits for.</summary>
     public required Campaign Opened { get; init; }
     public override Campaign Campaign => Opened;
 

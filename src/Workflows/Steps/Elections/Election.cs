@@ -51,10 +51,12 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     public string? Bound { get; init; }
     public required string Threshold { get; init; }
 
-    /// <summary>Rule: whether the most votes are enough in a round between tied candidates.</summary>
+    /// <summary>Rule: whether the highest vote count is enough to win a run-off between tied candidates.</summary>
     public string? Tie { get; init; }
 
-    /// <summary>Rule: after how many rounds it ends; none, or a rule of 0: the meeting decides.</summary>
+    /// <summary>
+    /// Rule: the maximum number of rounds. If there is no rule, or its value is 0, the meeting decides.
+    /// </summary>
     public string? Rounds { get; init; }
 
     public override bool IsConfirmed => true;

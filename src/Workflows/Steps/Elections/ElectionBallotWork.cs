@@ -398,6 +398,6 @@ internal sealed class ElectionBallotWork : IElectionWork
         );
     }
 
-    /// <summary>Returns the votes as a percentage of the base, truncated to two decimals.</summary>
+    /// <summary>Returns the votes as a percentage of the base, rounded to two decimals for a paper.</summary>
     private string Share(int votes) => Percent.Rounded(votes, @base.Size).Replace(' ', '\u00A0');
 }

@@ -87,6 +87,7 @@ internal sealed class ElectionDay
 
     public DateOnly On { get; }
     public OrganisationId Organisation { get; }
+    /// <summary>The people who are present now, after late arrivals and early departures.</summary>
     public ImmutableHashSet<PersonId> Here { get; }
 
     /// <summary>The elections that this meeting held before.</summary>
@@ -150,7 +151,10 @@ internal sealed class ElectionDay
     public VoteBase Base(RuleValue threshold) =>
         Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
 
-    /// <summary>A committee that elects has the base of its other votes, because a threshold's base describes a congress.</summary>
+    /// <summary>
+    /// A committee's election uses the same base as its other votes. The base in the threshold rule is meant for a
+    /// congress.
+    /// </summary>
     private VoteBase Base(RuleValue threshold, Attendance attendance)
     {
         if (meeting is { IsOfCommittee: true })
@@ -180,7 +184,7 @@ internal sealed class ElectionDay
             ? MeetingDuties.Absent(absentee.Name)
             : null;
 
-    /// <summary>Those of a base who are there now.</summary>
+    /// <summary>Counts the members of the base who are present now.</summary>
     public int Present(VoteBase @base) => @base.Counted.Count(member => Here.Contains(member.Member));
 
     /// <summary>Returns the message that too few are left to vote; null: enough are present.</summary>

@@ -155,7 +155,7 @@ public static class ElectionFields
         PaperConfirmation.Field,
     ];
 
-    /// <summary>Holds in a row of <see cref="Floor"/> whose nominee stands.</summary>
+    /// <summary>True for a row of <see cref="Floor"/> whose nominee accepts the nomination.</summary>
     public static Condition AcceptsNomination => Is("agreed", true);
 
     private static Compare Is<T>(string field, T value) =>

@@ -26,7 +26,8 @@ internal sealed class ElectionListWork : IElectionWork
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
         var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.GetValue(step.Among));
-        // those among whom the meeting elects need not belong to it, and may stand before anybody has nominated them
+        // the people in `among` need not be members of the meeting, and they are electable before anybody has nominated
+        // them
         var nominees = Proposed.AddRange(Floor(context.Typed).Select(nomination => nomination.Member)).AddRange(among);
         var electable = day.Electable(nominees);
         var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
@@ -82,7 +83,8 @@ internal sealed class ElectionListWork : IElectionWork
     private bool IsReopened => !before.Course.Rounds.IsEmpty;
 
     /// <summary>
-    /// Everybody among whom the meeting elects has a post already, or may not stand. The seat stays vacant.
+    /// The election is limited to certain people, and each of them already has a post or may not stand. The seat stays
+    /// vacant.
     /// </summary>
     private bool IsNobodyLeft => electorate.Among?.All(person => electorate.Rejection(person) is not null) == true;
 
@@ -130,7 +132,10 @@ internal sealed class ElectionListWork : IElectionWork
             ),
         };
 
-    /// <summary>If the committee proposes too few names, the floor must nominate. Full, probationary and temporary members all may.</summary>
+    /// <summary>
+    /// If the committee proposes too few names, the floor must nominate. Full, probationary and temporary members may
+    /// all nominate.
+    /// </summary>
     private Field FloorField(Field field)
     {
         var columns = field
@@ -310,7 +315,7 @@ internal sealed class ElectionListWork : IElectionWork
         };
     }
 
-    /// <summary>As papers name it: "chi ủy", "bí thư chi bộ".</summary>
+    /// <summary>The elected body or post, as papers name it: "chi ủy", "bí thư chi bộ".</summary>
     private string Office =>
         step.Role is { } role
             ? context.Facts.Organisations.Roles.NameOf(role).LowerFirst()

@@ -12,7 +12,7 @@ public sealed record RollChange(PersonId Member, bool Came);
 internal sealed record CandidateRow(int Number, PersonId Member, string Name, string How);
 
 /// <summary>A name in the minutes of a round, in the order of votes.</summary>
-/// <param name="Share">of the base: "94,12 %"</param>
+/// <param name="Share">the votes as a percentage of the base: "94,12 %"</param>
 internal sealed record CountedRow(
     int Rank,
     PersonId Member,
@@ -59,6 +59,7 @@ internal sealed record ElectionRecord
     public string? Words { get; init; }
 
     public ImmutableArray<CandidateRow> Names { get; init; } = [];
+    /// <summary>The nominees who were not put on the list, with the reasons.</summary>
     public ImmutableArray<TurnedAway> Away { get; init; } = [];
 
     /// <summary>How many present had to agree to a name from the floor.</summary>
@@ -90,7 +91,7 @@ internal sealed record ElectionRecord
     /// <summary>The votes needed to be elected, for each size of the base.</summary>
     public ImmutableArray<NeededRow> Shares { get; init; } = [];
 
-    /// <summary>Why the round held last does not count; null: it does.</summary>
+    /// <summary>Why the last round was voided. Null if it counts.</summary>
     public string? Voided { get; init; }
 
     /// <summary>The complaint against the round.</summary>

@@ -8,13 +8,15 @@ namespace Procedures.Steps;
 /// </summary>
 internal static class CarriedRows
 {
-    /// <summary>Null: the field carries no list.</summary>
+    /// <summary>Returns the column that identifies a row. Null if the field carries no list.</summary>
     public static Field? KeyOf(Field repeat) =>
         repeat is { Prefill: not null, ReadOnly: false }
             ? repeat.Fields.FirstOrDefault(column => column is { Unique: true, ReadOnly: true })
             : null;
 
-    /// <summary>The form in which each carried list has the rows of the case, with what was typed into them.</summary>
+    /// <summary>
+    /// Rebuilds each carried list in the form from the case's rows, and keeps what was typed into them.
+    /// </summary>
     /// <param name="errors">gets the typed rows that belong to no row of the case; null: they are dropped</param>
     public static JsonElement Restore(
         ImmutableArray<Field> fields,

@@ -69,7 +69,7 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public bool ReadOnly { get; init; }
     public bool Private { get; init; }
 
-    /// <summary>The kind of the step gives it its value or its options while the case runs.</summary>
+    /// <summary>The step kind supplies this field's value or options while the case runs.</summary>
     internal bool IsFedByKind { get; init; }
 
     /// <summary>The field is a key fact: it is shown first to the person who decides.</summary>

@@ -16,7 +16,7 @@ internal sealed class FieldChecks(
     public DateOnly Today => today;
     public IFormDirectory Directory => directory;
 
-    /// <summary>The chosen outcome asks for a whole form.</summary>
+    /// <summary>The chosen outcome needs all required fields to be filled in.</summary>
     public bool RequiresCompleteForm => requiresCompleteForm;
 
     public void CheckGroup(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)

@@ -14,7 +14,9 @@ internal static class FieldConversion
     /// <summary>Pages and papers print a number with at most this many decimals.</summary>
     private const int PrintedDecimals = 2;
 
-    /// <summary>Rounds a number as its print does, so that no hidden decimal decides a comparison.</summary>
+    /// <summary>
+    /// Rounds a number to the decimals that are printed, so that no hidden decimal decides a comparison.
+    /// </summary>
     internal static decimal AsPrinted(decimal number) =>
         decimal.Round(number, PrintedDecimals, MidpointRounding.AwayFromZero);
 
@@ -49,7 +51,10 @@ internal static class FieldConversion
         sent.ValueKind is JsonValueKind.Null or JsonValueKind.Undefined
         || sent.ValueKind == JsonValueKind.String && Raw(sent) is { } text && string.IsNullOrWhiteSpace(text);
 
-    /// <summary>Trimmed, NFC, line feeds only, without control characters (databases refuse some of them); null when it is no text or broken Unicode.</summary>
+    /// <summary>
+    /// Returns the text trimmed, in NFC, with only line feeds as line breaks, and without control characters (databases
+    /// refuse some of them). Null if it is not text, or is invalid Unicode.
+    /// </summary>
     internal static string? Clean(JsonElement sent, bool lines)
     {
         var text = sent.ValueKind switch

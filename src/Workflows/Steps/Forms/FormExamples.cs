@@ -28,7 +28,7 @@ internal static class FormExamples
                 .Where(row => count is not null || !LacksMember(field, row)),
         ]);
 
-    /// <summary>Changes example rows so that each total equals what it must.</summary>
+    /// <summary>Changes example rows so that each column's total equals the required amount.</summary>
     public static void MatchTotals(ImmutableArray<Field> fields, FormValues form)
     {
         foreach (var table in fields)

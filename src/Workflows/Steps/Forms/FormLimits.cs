@@ -2,7 +2,10 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>The limits of size that completing a step has, for a form that may still be unfinished or wrong in other ways.</summary>
+/// <summary>
+/// Checks only the size limits that apply when a step is completed. The form may still be unfinished or have other
+/// errors.
+/// </summary>
 public static class FormLimits
 {
     /// <summary>How many free passages and blanks one step can have together.</summary>
@@ -29,7 +32,8 @@ public static class FormLimits
     }
 
     /// <summary>
-    /// Returns a text that is safe to print and to copy. One that a long text accepts stays whole. A longer one is cut and ends with "…",
+    /// Returns a text that is safe to print and to copy. A text that fits a long text field is not cut. A longer one is
+    /// cut and ends with "…",
     /// but stays too long to be accepted.
     /// </summary>
     public static string Shorten(string text)
@@ -74,7 +78,7 @@ public static class FormLimits
             case JsonValueKind.String when field is { Type: FieldType.Text or FieldType.LongText }:
             case JsonValueKind.Array
                 when field is { Type: FieldType.Repeat } && sent.GetArrayLength() > FormReader.MaxRows:
-                // the field's kind words the refusal, as it does when the step is sent
+                // the field's kind writes the error message, as it does when the step is submitted
                 FieldConversion.Convert(field, sent, path, errors);
                 break;
             case JsonValueKind.String:

@@ -6,10 +6,14 @@ namespace Procedures.Steps;
 /// </summary>
 public static class FormNumbers
 {
-    /// <summary>Follows a text that is unclear only in English, so that the form refuses it and a draft keeps it.</summary>
+    /// <summary>
+    /// Is appended to a number that is ambiguous only in English, so that the form refuses it and a draft keeps it.
+    /// </summary>
     private const char UnclearMark = '?';
 
-    /// <summary>Longer numbers are easier to check with separators. A year has none.</summary>
+    /// <summary>
+    /// Numbers from this value up get thousands separators, which make them easier to check. A year gets none.
+    /// </summary>
     private const int LeastGrouped = 10_000;
 
     /// <summary>Returns what to send for a typed text. The text stays as it is, unless the form would read it differently.</summary>
@@ -31,7 +35,7 @@ public static class FormNumbers
         return IsUnclear(value) ? value.GetString()![..^1] : value.ToString();
     }
 
-    /// <summary>Says why a value that was sent is no number.</summary>
+    /// <summary>Says why a value that was sent is not a number.</summary>
     internal static Text WhyRefused(JsonElement sent, bool isWhole)
     {
         var typed = sent.ValueKind == JsonValueKind.String ? FieldConversion.Raw(sent) : null;

@@ -49,7 +49,7 @@ public static class FormReader
             FieldConversion.Group(step.Fields, data, "", ImmutableArray.CreateBuilder<FieldError>())
         );
 
-    /// <summary>Whether an outcome asks for a whole form.</summary>
+    /// <summary>Whether an outcome needs all required fields to be filled in.</summary>
     internal static bool RequiresCompleteForm(Outcome? outcome) =>
         outcome is not ({ ReturnsTo.IsEmpty: false } or { Supplement: true } or { Unfinished: true });
 

@@ -19,11 +19,11 @@ public interface IFormDirectory
     bool IsFile(string id);
 
     /// <summary>
-    /// What may be chosen for a source that is no path of the case, such as <c>cell-officials</c>. The ids are text,
+    /// What may be chosen for a source that is not a path of the case, such as <c>cell-officials</c>. The ids are text,
     /// and the first is a fitting example. Empty when the source is unknown.
     /// </summary>
     ImmutableArray<FieldOption> Options(string optionsFrom);
 
-    /// <summary>Why a source leaves a member out; null: there is nothing to tell.</summary>
+    /// <summary>Why a source leaves a member out; null: there is no reason to show.</summary>
     Text? WhyNotOffered(string optionsFrom, PersonId id) => null;
 }

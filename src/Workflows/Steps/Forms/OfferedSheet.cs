@@ -60,7 +60,7 @@ public sealed record OfferedBallot(
     public string? Proposed { get; init; }
 }
 
-/// <param name="Needed">votes of its own that make it the result</param>
+/// <param name="Needed">the votes that this grade needs by itself to be the result</param>
 /// <param name="Barred">why it is not on the ballot; null: it is</param>
 public sealed record OfferedGrade(
     string Id,

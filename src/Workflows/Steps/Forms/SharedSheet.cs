@@ -27,7 +27,7 @@ public sealed record SharedSheet(string Sheet)
     /// <summary>The order in which the rows are shown and written.</summary>
     public Term? Order { get; init; }
 
-    /// <summary>One answer counts for the whole list; a row may be taken out and answered for itself.</summary>
+    /// <summary>One answer counts for the whole list; a row may be taken out and answered separately.</summary>
     public bool List { get; init; }
 
     /// <summary>The name of this part of a sitting; null: it is named after the work that is done on it.</summary>

@@ -9,7 +9,7 @@ public static partial class TypedDays
     private const int MaxDaysInRange = 31;
 
     /// <summary>Returns every day that the text names; null if a part of it cannot be read.</summary>
-    /// <param name="year">the year of the days that name none</param>
+    /// <param name="year">the year for days that are written without one</param>
     public static ImmutableSortedSet<DateOnly>? Read(string? text, int year)
     {
         var days = ImmutableSortedSet.CreateBuilder<DateOnly>();

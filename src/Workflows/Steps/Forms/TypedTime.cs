@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Steps;
 
 /// <summary>
-/// A time of day as people write it on an invitation: "19:30", "19h30", "19 giờ 30", "7 giờ 30 tối", "7h sáng". Of
-/// "19h30 - 21h00" it reads the beginning.
+/// A time of day as people write it on an invitation: "19:30", "19h30", "19 giờ 30", "7 giờ 30 tối", "7h sáng". For a
+/// range such as "19h30 - 21h00", it reads the start.
 /// </summary>
 public static partial class TypedTime
 {

@@ -325,8 +325,9 @@ internal sealed class GradedBallot
         : null;
 
     /// <summary>
-    /// Returns the outcome for a grade. A body that may decide only proposes when no other outcome is connected, but a proposal never
-    /// becomes a decision. Null: only a decision is connected, and the body may not take it.
+    /// Returns the outcome for a grade. If the step has no outcome for a decision, a body that may decide makes a
+    /// proposal instead. A proposal never becomes a decision. Null: only a decision is connected, and the body may not
+    /// take it.
     /// </summary>
     private string? OutcomeOf(BallotGrade option) =>
         (
@@ -338,7 +339,9 @@ internal sealed class GradedBallot
                 ]
         ).FirstOrDefault(id => id is not null && step.Outcomes.Any(outcome => outcome.Id == id));
 
-    /// <summary>False once it is known that no ballot was held: too few came, or the question put first was answered with no.</summary>
+    /// <summary>
+    /// False once it is known that no ballot was held: too few came, or the preliminary question was answered with no.
+    /// </summary>
     public bool IsHeld =>
         Value.GetValue(context.Typed, VoteSheetFields.Present).IsEmpty
         || QuorumError() is null

@@ -237,7 +237,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             ? new() { [GradedFields.Listed] = proposed }
             : Prefill(context);
 
-    /// <summary>Everybody came and marks the first grade that is open.</summary>
+    /// <summary>In the example, everybody who is present votes for the first open grade.</summary>
     internal override JsonObject Example(StepContext context) =>
         StepContext.Try(() => new GradedBallot(this, context).Example(), out _) ?? [];
 

@@ -54,7 +54,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
             .. Use.Step("quota.votes", Votes),
         ];
 
-    /// <summary>The quota with the row of this case.</summary>
+    /// <summary>Returns the quota as it applies to this case, with the case's row.</summary>
     /// <param name="grade">the grade in the form; null: none yet</param>
     internal OfferedQuota Offer(StepContext context, string? grade, bool refuses)
     {

@@ -17,7 +17,10 @@ public sealed record ScoreLine(
     decimal? Points = null
 );
 
-/// <summary>A column of points by the rules of a day: what may be given, and what follows from what was given.</summary>
+/// <summary>
+/// One column of points under the rules of a given day. It lists the lines to score, and calculates the sum and the
+/// barred grades.
+/// </summary>
 /// <param name="rule">a rule's value on that day</param>
 /// <param name="values">the values that gates and criteria read</param>
 /// <param name="reasonOf">returns the text that explains a gate</param>
@@ -72,7 +75,7 @@ internal sealed class ScoreSheet(
     private decimal? Computed(Criterion criterion) =>
         criterion.By == CriterionKind.Computed ? Scoring.Computed(criterion, values.GetValue(criterion.Of!)) : null;
 
-    /// <summary>What was given for a line; null: nothing yet.</summary>
+    /// <summary>Returns the points of a line; null: none were entered yet.</summary>
     public static decimal? PointsOf(ScoreLine line, JsonElement given) =>
         line.Kind == "computed"
             ? line.Points
@@ -97,7 +100,9 @@ internal sealed class ScoreSheet(
             );
     }
 
-    /// <summary>Why grades are not open, by the points (null: not known yet) and by the gates.</summary>
+    /// <summary>
+    /// Returns the grades that the gates or too few points bar, each with its reason. A null sum is not known yet.
+    /// </summary>
     public ImmutableSortedDictionary<string, Text> Barred(decimal? sum)
     {
         var barred = barredByGates ??= settings.Gates is { } gates
@@ -145,7 +150,7 @@ internal sealed class ScoreSheet(
     public Band? Ceiling(ImmutableSortedDictionary<string, Text> barred) =>
         Bands.FirstOrDefault(band => !barred.ContainsKey(band.Id));
 
-    /// <summary>The field as it is stored: what was typed, and what follows from it.</summary>
+    /// <summary>The field as it is stored: what was typed, and the values calculated from it.</summary>
     public JsonObject ToStored(JsonElement given)
     {
         // lines that no longer apply are left out

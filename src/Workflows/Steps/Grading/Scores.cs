@@ -5,17 +5,17 @@ namespace Procedures.Steps;
 /// <summary>A column of points on a form: how they are given, and what follows from them.</summary>
 /// <param name="Criteria">the id of a criteria rule</param>
 /// <param name="By">what is typed: <see cref="ByCriteria"/>, <see cref="ByGroups"/> or <see cref="ByTotal"/></param>
-/// <param name="Column">who gives them</param>
+/// <param name="Column">who gives the points</param>
 public sealed record Scores(string Criteria, string By, string Column)
 {
     public const string ByCriteria = "criteria",
         ByGroups = "groups",
         ByTotal = "total";
 
-    /// <summary>The line that is typed where there is only one.</summary>
+    /// <summary>The id of the only line when just the total is typed.</summary>
     public const string Total = "total";
 
-    /// <summary>What the field holds beside what was typed.</summary>
+    /// <summary>The keys of the stored field: what was typed, and the values calculated from it.</summary>
     public const string Given = "given",
         Sum = "sum",
         Group = "group",

@@ -344,8 +344,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     private sealed record Body(Text Name, ImmutableArray<OfferedRow> Members);
 
     /// <summary>
-    /// Returns who may conduct the hearing: the members of the deciding body, of the whole committee if a place is named, or of the cell in
-    /// a cell. The person who is heard is never included.
+    /// Returns who may conduct the hearing: the members of the deciding body, or of the whole committee if a place is
+    /// named. In a cell, they are the members of the cell. The person who is heard is never included.
     /// </summary>
     private Body BodyOf(StepContext context)
     {

@@ -5,7 +5,7 @@ namespace Procedures.Steps;
 
 /// <summary>
 /// The duties that a stand-in may have taken over in one vote. The vote's copy of its meeting lists them, so that no
-/// other form takes the stand-in for the meeting's own chair, minute-taker or second person.
+/// other form mistakes the stand-in for the meeting's own chair, minute-taker or second person.
 /// </summary>
 public static class CoveredDuties
 {

@@ -54,7 +54,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>The rule for the share that a motion in the meeting's own words needs; null: the meeting takes no such motions.</summary>
     public string? OwnMotions { get; init; }
 
-    /// <summary>Returns the workflow's motions, followed by those that the form words itself.</summary>
+    /// <summary>Returns the workflow's motions, followed by the motions that were typed into the form.</summary>
     public ImmutableArray<Motion> MotionsIn(JsonElement form) =>
         OwnMotions is { } threshold ? [.. Motions, .. Motion.OwnIn(form, threshold)] : Motions;
 
@@ -75,10 +75,15 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     public bool TakesVotes { get; init; }
 
-    /// <summary>A meeting that invites by itself needs nobody's invitation, so it can also be recorded when none was sent.</summary>
+    /// <summary>
+    /// A meeting with automatic invitations needs nobody to convene it, so it can also be recorded when no invitation
+    /// was sent.
+    /// </summary>
     internal bool MayBeUninvited => Convening?.ByItself is not null && !IsSitting;
 
-    /// <summary>It gave each item its count, and a correction would not reach them.</summary>
+    /// <summary>
+    /// In a sitting, the "no objection" field gave each item its count. A correction would not update those items.
+    /// </summary>
     internal override ImmutableArray<string> Uncorrectable => IsSitting ? [SittingFields.NoObjection] : [];
 
     /// <summary>The members of a cell meet, not a committee or the people whom a step names.</summary>
@@ -357,7 +362,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     private static bool IsPast(StepContext context, JsonElement data) =>
         Value.GetValue(data, MeetingFields.NewDate).Day < context.Today;
 
-    /// <summary>A postponement may be entered after its new date. That date then follows the planned one.</summary>
+    /// <summary>
+    /// Refuses a new date that is in the past and not after the planned date. Any other past date is allowed, because a
+    /// postponement may be entered late.
+    /// </summary>
     private bool IsBroughtIntoPast(StepContext context, JsonElement data, Errors errors)
     {
         if (!IsPast(context, data) || PlannedDate(context) is not { } planned)
@@ -406,7 +414,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    /// <summary>Returns the attendance sentence, followed by a short length, each rejected motion and each of the meeting's own.</summary>
+    /// <summary>
+    /// Returns the attendance sentence, followed by notes: that the meeting was too short, and the result of each
+    /// rejected motion and each own motion.
+    /// </summary>
     internal Text WithNotes(StepContext context, JsonElement data, MeetingRoll roll, MeetingCount count)
     {
         var words = WithLengthNote(context, data, count.Words);

@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>The day of a meeting that is not yet held, as its case has it.</summary>
+/// <summary>Reads the day of an upcoming meeting from its case.</summary>
 public static class MeetingDays
 {
     /// <summary>Returns the day of the invitation, of a postponement or of a sitting's agenda. Null if nobody has named one.</summary>

@@ -197,7 +197,10 @@ internal static class MeetingForm
                 : null,
         };
 
-    /// <summary>Gives a cell's example the two people that its form begins with. Otherwise the first member would get both duties.</summary>
+    /// <summary>
+    /// Gives a cell's example the chair and minute-taker that its form is prefilled with. Otherwise the first member
+    /// would get both duties.
+    /// </summary>
     public static void NameDuties(JsonObject example, Meeting meeting, StepContext context)
     {
         var members = Members(meeting, context);
@@ -334,7 +337,7 @@ internal static class MeetingForm
         }
     }
 
-    /// <summary>Who is counted for a share, by the base that its rule names.</summary>
+    /// <summary>Returns the members who count for a threshold, by the base that its rule names.</summary>
     /// <param name="summoned">the base of the quorum; null when that base itself is being computed</param>
     public static VoteBase Base(
         Meeting meeting,
@@ -424,7 +427,7 @@ internal static class MeetingForm
         if (typed is null && !(motion.Required && motion.IsPut(context)))
             return null;
         var threshold = context.Rule(motion.Threshold).Threshold;
-        // nobody says when a motion was put, so its votes show who was in the room
+        // the form does not say when a motion was put, so use the first attendance with which its votes add up
         var counts = (meeting.TakesVotes ? new SittingRoll(data).Stages(roll) : [roll]).Select(CountWith).ToArray();
         return counts.FirstOrDefault(count => count.AddsUp, counts[0]);
 

@@ -15,7 +15,7 @@ internal static class MeetingInvitation
         MeetingFields.Agenda,
     ];
 
-    /// <summary>The invitation; one that takes the place of another says what has changed, and why.</summary>
+    /// <summary>Builds the invitation. If it replaces an earlier one, it says what has changed, and why.</summary>
     public static MeetingCalled Convened(Meeting meeting, StepContext context, JsonElement data)
     {
         var before = MeetingForm.EarlierInvitation(meeting, context);

@@ -37,7 +37,10 @@ internal static class MeetingRecord
         new("Đã mời trước ngày họp", "Invited before the day")
     );
 
-    /// <summary>Adds whether the meeting was convened on an earlier day. One that was entered on its day or later was not.</summary>
+    /// <summary>
+    /// Records whether the meeting was convened before the day on which it was held. An invitation that was entered on
+    /// that day or later does not count.
+    /// </summary>
     public static JsonElement WithAnnouncement(JsonElement record, StepContext context, DateOnly? heldOn)
     {
         var withIt = JsonObject.Create(record)!;

@@ -47,7 +47,7 @@ internal static class MinutesPaths
         new("Hình thức đạt phiếu là cách chức", "The result is removal from office")
     );
 
-    /// <summary>Only minutes that list many cases fill them.</summary>
+    /// <summary>These paths have values only in minutes that list many cases.</summary>
     public static readonly ImmutableArray<RecordPath> OfList =
     [
         new("minutes.exceptions", RecordPath.Rows, new("Các dòng có người làm thay", "Rows with a stand-in"))

@@ -17,7 +17,9 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
         "The result of the vote is missing. Tick “All in favour”, or enter the votes."
     );
 
-    /// <summary>The meeting cannot go on without it, as a congress cannot without its presidium.</summary>
+    /// <summary>
+    /// The meeting cannot continue unless the motion is adopted. For example, a congress needs its presidium.
+    /// </summary>
     public bool MustPass { get; init; }
 
     /// <summary>The meeting has worded the motion itself. The workflow does not name it.</summary>
@@ -63,7 +65,7 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
     private bool IsUnanimous(JsonElement form) =>
         !IsOwn && !HasOwnCount(form) && Value.GetValue(form, MeetingFields.AllInFavour).YesNo == true;
 
-    /// <summary>Reads the motions that a meeting has worded itself. A row without words is no motion.</summary>
+    /// <summary>Reads the motions that a meeting has worded itself. A row without wording is skipped.</summary>
     internal static IEnumerable<Motion> OwnIn(JsonElement form, string threshold) =>
         from row in form.ItemsOf(MeetingFields.OwnMotions).Index()
         let words = Value.GetValue(row.Item, MeetingFields.Wording).Print().TrimEnd('.', ' ')

@@ -88,14 +88,18 @@ public static partial class VoteSheetFields
             .Where(row => row.Member is not null)
             .Select(row => (new PersonId(row.Member!.Value), row.Reason));
 
-    /// <summary>What a sheet without a roll says of who came: it names only those who would not count otherwise.</summary>
+    /// <summary>
+    /// Reads the attendance from a sheet without a roll. Such a sheet names only the people who count only if they
+    /// came.
+    /// </summary>
     internal static Attendance AttendanceIn(JsonElement data) =>
         Attendance.From(
             data.ItemsOf(AlsoPresent).Select(row => GradedFields.PersonIn(row, MeetingFields.Member)).OfType<PersonId>()
         );
 
     /// <summary>
-    /// Returns the base that a meeting's roll gives a vote that is entered apart; null if it has no roll.
+    /// Returns the base of a vote that is entered separately from its meeting, using the meeting's roll. Null if the
+    /// meeting has no roll.
     /// </summary>
     /// <param name="meeting">as <see cref="MeetingOf"/> returns it</param>
     internal static VoteBase? BaseByRoll(StepContext vote, JsonElement meeting)

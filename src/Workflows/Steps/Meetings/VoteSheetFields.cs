@@ -213,7 +213,7 @@ public static partial class VoteSheetFields
     };
 
     /// <summary>A sheet asks who came only where that changes the base.</summary>
-    /// <param name="base">null: it cannot be found</param>
+    /// <param name="base">null: the base cannot be computed</param>
     internal static ImmutableArray<Field> AskedOf(VoteBase? @base, ImmutableArray<Field> fields) =>
         @base is { DependsOnWhoCame: true } ? fields : fields.RemoveAll(field => field.Id == AlsoPresent);
 

@@ -8,7 +8,7 @@ namespace Procedures.Steps;
 /// <param name="Places">one number, or a column of the rows from which the group was chosen; null: no limit</param>
 internal sealed record ContenderList(string Names, string? Group, Term? Places)
 {
-    /// <summary>The column in which a poll hands the name of a group on to the next one.</summary>
+    /// <summary>The column in which a poll passes a group's name to the next poll.</summary>
     public const string GroupName = "groupName";
 
     /// <summary>The field from which the term for the places reads the current group.</summary>
@@ -167,6 +167,6 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
             ? context.Facts.Member(new(id), context.Today)?.Name ?? ""
             : cell.Print();
 
-    /// <summary>"apply.rows" of "apply.rows.name"; null for a path that is no column.</summary>
+    /// <summary>"apply.rows" of "apply.rows.name"; null for a path that is not a column.</summary>
     private static string? RowsOf(string path) => path.Split('.') is [var step, var list, _] ? $"{step}.{list}" : null;
 }

@@ -25,7 +25,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     /// <summary>The chair chooses between two who have exactly half of the votes each.</summary>
     public bool SettlesHalves { get; init; }
 
-    /// <summary>The body that is polled; null: a conference that the register does not know.</summary>
+    /// <summary>The body that is polled; null: a conference that is not a body in the register.</summary>
     public VotingBody? Body { get; init; }
 
     internal override VotingBody? Voters => Body;

@@ -3,7 +3,7 @@ using static Procedures.Steps.VoteSheetFields;
 
 namespace Procedures.Steps;
 
-/// <summary>The form of a poll: the head of a vote, the ballots, and the votes for each name.</summary>
+/// <summary>The form of a poll: the header fields of a vote, the ballots, and the votes for each name.</summary>
 public static class PollFields
 {
     public const string Summoned = "summoned";
@@ -61,7 +61,7 @@ public static class PollFields
         PaperConfirmation.Field,
     ];
 
-    /// <summary>A conference of key cadres is no body of the register, so any member may chair it.</summary>
+    /// <summary>A conference of key cadres is not a body in the register, so any member may chair it.</summary>
     private static Field Shared(string id) =>
         OfVote.Single(field => field.Id == id) with
         {

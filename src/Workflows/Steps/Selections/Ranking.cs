@@ -8,7 +8,7 @@ namespace Procedures.Steps;
 /// <param name="Points">a column; a row without points is not ranked</param>
 internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, string Points) : HumanStep(Id, Label)
 {
-    /// <summary>A column with points of priority. Of several in one cell only the highest counts.</summary>
+    /// <summary>A column with priority points. If a cell has several, only the highest counts.</summary>
     public string? Bonus { get; init; }
 
     /// <summary>A column that decides between equal totals and equal points.</summary>
@@ -17,7 +17,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     /// <summary>A rule: the fewest points, without the bonus.</summary>
     public string? Minimum { get; init; }
 
-    /// <summary>A column that tells people of one name apart. Default: the number of the row.</summary>
+    /// <summary>A column that tells people with the same name apart. Default: the number of the row.</summary>
     public string? Codes { get; init; }
 
     /// <summary>The codes of those who have dropped out since the step was last done.</summary>

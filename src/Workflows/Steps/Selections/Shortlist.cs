@@ -8,7 +8,7 @@ internal sealed record Contender(int Row, string Name, FieldOption Group)
     /// <summary>The higher one wins. Each later number decides only between equals.</summary>
     public (decimal First, decimal Second, decimal Third) Merit { get; init; }
 
-    /// <summary>Two contenders may have one name. This tells them apart.</summary>
+    /// <summary>Two contenders may have the same name. This tells them apart.</summary>
     public string Code { get; init; } = $"{Row + 1}";
 
     public string Label => Group.Id == "" ? $"{Code}. {Name}" : $"{Code}. {Name} – {Group.Label.Vi}";

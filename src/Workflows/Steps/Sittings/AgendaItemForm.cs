@@ -13,7 +13,7 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
 {
     private readonly SittingRoll roll = new(context.Typed);
 
-    /// <summary>The day, the people and how many are present.</summary>
+    /// <summary>Fills in the day, the people with duties, and the number present.</summary>
     public void FillHead(JsonObject form, Errors errors)
     {
         foreach (var field in SittingFields.OfAllItems)
@@ -24,7 +24,8 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
         var inRoom = roll.PresentAt(number, isBefore);
         foreach (var duty in Recusal.Duties)
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
-        // nothing was said about a stand-in's signature
+        // copy the confirmation only if no stand-in replaced the second person, because it says nothing about a
+        // stand-in's signature
         if (HolderOf(SecondPerson, inRoom, new([])) == GradedFields.PersonIn(context.Typed, SecondPerson))
             form[PaperConfirmation.Id] = Value.GetValue(context.Typed, PaperConfirmation.Id).ToJson();
 
@@ -56,7 +57,7 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
             form[Form] = MemberCard;
             form[For] = form[Present]!.DeepClone();
         }
-        // a cell has no usual form of voting, so its form is asked
+        // a cell has no usual voting method, so the user must choose one
         if (context.Step is { UsualForm: { } usual, Voters.IsCell: false })
             form[Form] ??= usual;
         if (form[Form]?.ToString() == WrittenOpinion)
@@ -68,7 +69,7 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
                 )
             );
 
-        // the votes must add up, so this stands only if it is the one possible number
+        // the votes must add up, so this default is accepted only if zero is the only possible number
         if (form[For] is not null)
             form[Against] ??= 0;
     }

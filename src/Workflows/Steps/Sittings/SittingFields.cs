@@ -57,7 +57,10 @@ public static class SittingFields
         PaperConfirmation.Id,
     ];
 
-    /// <summary>Those of <see cref="Shared"/> that hold for one entry. If the meeting or a vote is entered again, it is confirmed anew.</summary>
+    /// <summary>
+    /// Those of <see cref="Shared"/> that are valid for one entry only. If the meeting or a vote is entered again, it
+    /// is confirmed anew.
+    /// </summary>
     internal static readonly ImmutableArray<string> OfConfirmation =
     [
         VoteSheetFields.SecondPerson,

@@ -42,7 +42,7 @@ public sealed record Sending(string Connection, ImmutableArray<SentField> Fields
 
     internal IEnumerable<Use> Uses => Fields.SelectMany(sent => Use.Value($"sends[{sent.Id}].value", sent.Path));
 
-    /// <summary>An id has small letters, digits, "-" and "_" only, so no address fits into it.</summary>
+    /// <summary>An id has only lower-case letters, digits, "-" and "_", so it cannot hold an address.</summary>
     public static bool IsConnectionId(string id) =>
         id.Length is > 0 and <= MaxIdLength
         && id.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '_');

@@ -1,12 +1,14 @@
 namespace Procedures.Votes.Elections;
 
 /// <summary>
-/// The list of an office as the meeting made it: who stands, who does not and why, and what is wrong with it. Names from the floor that are not accepted do not
+/// The list of candidates for an office, as the meeting made it: who stands, who does not and why, and what is wrong
+/// with it. Names from the floor that are not accepted do not
 /// stop the list; they are named in the minutes.
 /// </summary>
 /// <param name="Names">in the order of Vietnamese lists, as on the ballot</param>
 /// <param name="Most">the longest list that the rules allow; null: no limit</param>
-/// <param name="Accepted">everybody who may stand and has enough support; more than <paramref name="Most"/>: the meeting says who stays</param>
+/// <param name="Accepted">everybody who may stand and has enough support; if there are more than
+/// <paramref name="Most"/>, the meeting chooses who stays</param>
 public sealed record CandidateList(
     int Seats,
     ImmutableArray<Candidate> Names,

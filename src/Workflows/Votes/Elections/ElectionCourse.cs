@@ -104,7 +104,8 @@ public sealed record ElectionCourse
         };
 
     /// <summary>The upcoming round was held and counted.</summary>
-    /// <param name="most">after how many rounds without a result it ends; 0: the meeting decides</param>
+    /// <param name="most">the number of rounds after which the election ends with seats unfilled; 0: the meeting
+    /// decides</param>
     public ElectionCourse Counted(
         RoundCount count,
         int @base,

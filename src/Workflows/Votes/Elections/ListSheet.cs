@@ -29,8 +29,8 @@ public sealed record ListSheet(int Seats, ImmutableArray<PersonId> Proposed)
     public ImmutableArray<Teller> Board { get; init; } = [];
 }
 
-/// <summary>What the rules say of the list of an office.</summary>
-/// <param name="Motion">the share of the base that agrees to the list</param>
+/// <summary>The rules for the list of candidates for an office.</summary>
+/// <param name="Motion">the share of the base that must agree to the list</param>
 public sealed record ListRules(Threshold Motion)
 {
     public int? SeatsMin { get; init; }
@@ -49,7 +49,7 @@ public sealed record ListRules(Threshold Motion)
     public bool BindsCommittee { get; init; }
 }
 
-/// <summary>What the register and the roll say of the day of the election.</summary>
+/// <summary>The facts from the register and the roll on the day of the election.</summary>
 /// <param name="Members">everybody on the roll of the organisation</param>
 /// <param name="Present">members with a right to vote who are there</param>
 /// <param name="Base">the base of the election</param>

@@ -6,7 +6,7 @@ namespace Procedures.Votes.Grades;
 /// <summary>Arithmetic of points, in exact decimals. Results are truncated.</summary>
 public static class Scoring
 {
-    /// <summary>The points of a computed criterion; null: the value it follows from is not there.</summary>
+    /// <summary>The points of a computed criterion; null: the value from which they are computed is missing.</summary>
     public static decimal? Computed(Criterion criterion, Value of)
     {
         if (of.IsEmpty)

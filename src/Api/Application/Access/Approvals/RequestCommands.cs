@@ -101,7 +101,7 @@ public sealed class RequestCommands(
             var result = await acts.RunAsync(storedAct, approved);
             if (result.Refusal is { } refusal)
                 return new(refusal == Refusal.NotAllowed ? RequesterLostPermission : WithoutFields(refusal));
-            // An act that finds it was done already commits nothing, so the request is still not approved.
+            // If the change has already been made, the act commits nothing, so the request is still not approved.
             return await requests.FindAsync(request.Number) is { State: AccessRequestState.Approved }
                 ? result
                 : new(TwoPersonRule.OutOfDate);
@@ -112,7 +112,7 @@ public sealed class RequestCommands(
         }
     }
 
-    /// <summary>The approver sees no form, so the first field's error becomes the sentence.</summary>
+    /// <summary>The approver sees no form, so the first field's error becomes the refusal's message.</summary>
     private static Refusal WithoutFields(Refusal refusal)
     {
         var sentence = refusal.Errors.Values.SelectMany(errors => errors).FirstOrDefault() ?? refusal.Sentence;

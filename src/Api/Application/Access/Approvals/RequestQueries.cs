@@ -18,7 +18,7 @@ public sealed record AccessRequestView
     public required AccessRequestState State { get; init; }
     public required string StateWords { get; init; }
 
-    /// <summary>The person who asks is among those whom it concerns.</summary>
+    /// <summary>The requester is one of the people whom the request concerns.</summary>
     public required bool ForAsker { get; init; }
 
     /// <summary>Who is asked, with their posts. Empty when it is answered, or when nobody can answer.</summary>
@@ -49,7 +49,9 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
         return listed;
     }
 
-    /// <summary>What the viewer is asked to answer, and what others have lately asked about the viewer.</summary>
+    /// <summary>
+    /// The requests that the viewer must answer, and recent requests by others that concern the viewer.
+    /// </summary>
     public async Task<IReadOnlyList<AccessRequestView>> ForInboxAsync(Viewer viewer, Language language)
     {
         var listed = new List<AccessRequestView>();

@@ -52,7 +52,10 @@ internal sealed class AccessGuard(
         return nearest.Length > 0 ? TwoPersonRule.AwaitsApproval : TwoPersonRule.AwaitsOperator;
     }
 
-    /// <summary>Checks an act that may change the bases of votes. If it may commit, the heads' emails join its transaction.</summary>
+    /// <summary>
+    /// Checks an act that may change the bases of votes. If it may commit, the emails to the heads of the bodies are
+    /// queued in its transaction.
+    /// </summary>
     public async Task<Refusal?> CheckAsync(
         ITransaction transaction,
         GuardedAct act,
@@ -65,7 +68,8 @@ internal sealed class AccessGuard(
         if (by.IsUnconfirmed)
             return Refusals.Unconfirmed;
 
-        // an approved act is compared with its request, even if the vote that waited then is over
+        // An approved act is always compared with its request, even if the vote that made the request necessary is now
+        // over.
         var needsRequest = change is not null || by.Approval is not null || await MustWaitAsync(transaction, impact);
         if (Check(act, needsRequest ? impact.RequestWith(change, this) : null) is { } refusal)
             return refusal;
@@ -73,7 +77,9 @@ internal sealed class AccessGuard(
         return null;
     }
 
-    /// <summary>Makes an allowed change known to the waiting votes and to the heads of the bodies.</summary>
+    /// <summary>
+    /// Records an allowed change for the pages of waiting votes, and notifies the heads of the bodies.
+    /// </summary>
     public async Task AnnounceAsync(ITransaction transaction, VoteImpact impact)
     {
         await notices.RecordAsync(transaction, impact);
@@ -86,8 +92,8 @@ internal sealed class AccessGuard(
         Warnings(await MustWaitAsync(transaction, impact) ? impact.RequestWith(null, this) : null);
 
     /// <summary>
-    /// A change waits if it reaches back or touches a waiting vote. A restricted vote may wait at any committee, and the answer must
-    /// not reveal it. So a change to a committee always waits.
+    /// A change needs approval if it is backdated or affects a waiting vote. Any committee may have a restricted vote
+    /// waiting, and the response must not reveal that. So a change to a committee always needs approval.
     /// </summary>
     private async Task<bool> MustWaitAsync(ITransaction transaction, VoteImpact impact)
     {

@@ -63,7 +63,9 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
             .Where(post => IsAssistant(post.Role))
             .Where(post => places.All(place => directory.IsWithin(place, post.Organisation, today)));
 
-    /// <summary>Today's posts at an organisation and above it. A standalone committee answers for its province too.</summary>
+    /// <summary>
+    /// Today's posts at an organisation and above it. For the province, a standalone committee's posts count too.
+    /// </summary>
     private IEnumerable<Position> PostsFrom(OrganisationId organisation)
     {
         var place = directory.Find(organisation)?.Id ?? directory.Root;

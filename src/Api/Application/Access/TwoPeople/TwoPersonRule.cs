@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Access.TwoPeople;
 
 /// <summary>
 /// An act that can widen who reads restricted content, or change the base of a vote, waits for a second person. The rule never reads a
-/// restricted case, so having to wait reveals none.
+/// restricted case, so the need for approval does not reveal that one exists.
 /// </summary>
 [Singleton]
 public sealed class TwoPersonRule(

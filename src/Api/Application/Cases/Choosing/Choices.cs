@@ -16,10 +16,10 @@ public sealed record Choice(int Id, OrganisationId Place, string Name, string Pa
 /// <param name="Case">the case that exists already, if the viewer may see it</param>
 public sealed record Hindrance(string Words, CaseId? Case = null)
 {
-    /// <summary>The campaign from above that covers the unit already.</summary>
+    /// <summary>A higher organisation's campaign that already covers the unit.</summary>
     public CaseId? Campaign { get; init; }
 
-    /// <summary>Where the work goes on instead; null: nowhere that the viewer may see.</summary>
+    /// <summary>The page of the existing case or campaign; null if the viewer may see neither.</summary>
     public string? Address =>
         (Case, Campaign) switch
         {
@@ -35,6 +35,7 @@ public sealed record Choices(IReadOnlyList<Choice> Items, int? Total)
 {
     public static readonly Choices None = new([], 0);
 
+    /// <summary>There are more matches than are shown.</summary>
     public bool IsCut => Total != Items.Count;
 
     public Choices Without(int? id) =>

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Cases.Choosing;
 /// <summary>Finds organisations by their code, or by their own names together with the names above them.</summary>
 internal static class OrganisationSearch
 {
-    /// <summary>Up to this many are compared one by one.</summary>
+    /// <summary>Up to this many organisations are compared one by one, without the index.</summary>
     private const int FewOrganisations = 500;
 
     /// <summary>Thousands of cells have the same name. They share its words, which makes comparing them much quicker.</summary>
@@ -99,7 +99,7 @@ internal static class OrganisationSearch
             WordsOfName.Get(directory, day, $"{directory.NameOf(unit)} {directory.LabelOf(unit).En}");
     }
 
-    /// <param name="AllWords">its own, and those of the names above it</param>
+    /// <param name="AllWords">the words of its own name and of its ancestors' names</param>
     private sealed record Entry(OrganisationId Id, string Code, string[] OwnWords, string[] AllWords);
 
     /// <summary>The organisations by each of their words and by their code.</summary>
@@ -116,7 +116,7 @@ internal static class OrganisationSearch
             group entry.Id by word
         ).ToLookup(word => word.Key[0]);
 
-        /// <summary>Keeps those that have the rarest of the words, or the code.</summary>
+        /// <summary>Keeps the organisations that match the rarest search word, or that have this code.</summary>
         public IEnumerable<OrganisationId> Narrow(IEnumerable<OrganisationId> among, SearchWords words, string? code)
         {
             var rarest = words

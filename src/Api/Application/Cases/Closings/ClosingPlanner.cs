@@ -52,7 +52,10 @@ public sealed class ClosingPlanner(
 
     internal bool IsRetired(string procedure) => referenceData.Current.Definitions.Latest(procedure) is null;
 
-    /// <summary>A case is closed only with all its open sub-cases. A sub-case is a mistake only if the case that opened it is one.</summary>
+    /// <summary>
+    /// A case is closed only with all its open sub-cases. A sub-case can be closed as opened by mistake only together
+    /// with its parent case.
+    /// </summary>
     private static void KeepFamiliesTogether(ClosingPlan plan, string reason, Dictionary<CaseId, int> openSubCases)
     {
         var includedSubCases = new Dictionary<CaseId, int>();

@@ -123,7 +123,10 @@ public sealed class ClosingUndo(
         return hasStoppedAsking || !stillClosed.InScope.Contains(state.Id) ? ClosingRefusals.NoLongerAsked : null;
     }
 
-    /// <summary>Returns an update for each sub-case whose campaign has moved a milestone. Closed cases missed it.</summary>
+    /// <summary>
+    /// Returns an update for each sub-case whose campaign has moved a milestone. The sub-case missed that move while it
+    /// was closed.
+    /// </summary>
     private async Task<Dictionary<CaseId, ChangeCampaign>> CampaignChangesAsync(CaseState[] states)
     {
         var changes = new Dictionary<CaseId, ChangeCampaign>();

@@ -50,7 +50,7 @@ public sealed record ClosingRequest(
     string? Note = null
 );
 
-/// <param name="Mark">from the preview; null: the case is closed however it has changed</param>
+/// <param name="Mark">from the preview; null: the case is closed even if it has changed</param>
 public sealed record ChosenCase([Required] string? Id, string? Mark = null);
 
 /// <summary>What a closing or its undo has done.</summary>

@@ -63,7 +63,8 @@ public sealed class ContentQueries(
             ? (await LoadContentAsync(found, views.Context(viewer, language), isRecord: true)).Sent(key.Item)
             : null;
 
-    /// <param name="isRecord">the view is a record of the past, and not the background of today's work</param>
+    /// <param name="isRecord">true: show people's names as they were when each form was entered; false: show today's
+    /// names</param>
     private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool isRecord = false)
     {
         var definition = found.Definition;
@@ -100,7 +101,9 @@ public sealed class ContentQueries(
         );
     }
 
-    /// <summary>Reads the names that people had when each form was entered. The form's papers have the same.</summary>
+    /// <summary>
+    /// Reads the names that people had when each form was entered. The form's papers print the same names.
+    /// </summary>
     private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesThenAsync(
         StepSubmission[] submissions
     )
@@ -115,7 +118,8 @@ public sealed class ContentQueries(
     }
 
     /// <summary>
-    /// A name as it was entered needs the note that it had then. Returns those of the entries from before a correction.
+    /// A name from the past needs the note that distinguished it from namesakes at that time. Returns these notes for
+    /// each entry that is older than the last correction of these people.
     /// </summary>
     private async Task<Dictionary<int, DistinctNames>> NamesakesThenAsync(
         FoundCase found,

@@ -162,7 +162,10 @@ internal sealed class ContentViews(
         );
     }
 
-    /// <summary>Whether a submission is void. A postponement never is, and an invitation only together with its papers.</summary>
+    /// <summary>
+    /// Whether a submission is void. A postponement is never void. A part, such as an invitation, is void only if one
+    /// of its papers has lapsed.
+    /// </summary>
     private bool IsReplaced(StepSubmission submission)
     {
         if (submission.ChosenOutcome is { DidNotHappen: true })

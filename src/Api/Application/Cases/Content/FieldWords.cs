@@ -8,7 +8,8 @@ namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>Turns recorded values into text. People, organisations and rows of earlier steps are shown by name.</summary>
 /// <param name="people">the names of the members in the forms, by the number of the entry that holds the form</param>
-/// <param name="namesakesAt">tells those members apart, by the same number</param>
+/// <param name="namesakesAt">returns, for an entry's number, the names that distinguish members with the same
+/// name</param>
 /// <param name="case">people who have work in this case may see private values</param>
 internal sealed class FieldWords(
     RecordedContent recorded,

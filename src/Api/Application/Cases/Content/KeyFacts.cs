@@ -62,7 +62,9 @@ internal static class KeyFacts
         }
     }
 
-    /// <summary>Whoever decides on money needs the amount, also where nobody has marked it.</summary>
+    /// <summary>
+    /// A person who decides on money needs the amount, so a money field counts as key even if it is not marked.
+    /// </summary>
     private static bool IsKey(Field field) =>
         field is { Private: false, Identity: false }
         && (field.Key || field.Type.Kind.IsMoney || MoneyColumnOf(field) is not null);

@@ -55,8 +55,8 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
         ];
 
     /// <summary>
-    /// Returns the changes that the paper states, or all of them if it words them differently. Those of another step name that step
-    /// if their labels alone could mean several things.
+    /// Returns the changes whose values appear in the paper, or all changes if the paper words them differently. If the
+    /// changes belong to another step and their labels are ambiguous, each label also names that step.
     /// </summary>
     private async Task<FormChange[]> ChangesInAsync(
         CasePaper paper,
@@ -79,7 +79,10 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
         return [.. stated.Select(change => change with { Label = $"{step} – {change.Label}" })];
     }
 
-    /// <summary>A number or a table is always named with its step. Any other field is, only if another step has the same label.</summary>
+    /// <summary>
+    /// A number or a table is always named with its step. Any other field is named with its step only if another step
+    /// has the same label.
+    /// </summary>
     private static bool IsAmbiguous(StepCorrected correction, Definition definition)
     {
         var changed = FormFields.Differing(correction.Before, correction.Data);

@@ -45,7 +45,7 @@ public sealed class CorrectionCommands(
         return await PreviewAsync(proposal.Value, found, views.Context(viewer, language));
     }
 
-    /// <summary>Says what follows in the case, and in the other cases of its meeting.</summary>
+    /// <summary>Describes the effects on the case, and on the other cases of its meeting.</summary>
     internal async Task<Result<CorrectionPreview>> PreviewAsync(
         CorrectionProposed proposal,
         FoundCase found,
@@ -261,7 +261,10 @@ public sealed class CorrectionCommands(
                 + "or ask the level above to reopen the case at this step."
         );
 
-    /// <summary>A correction that reaches other cases needs the officer above, who then answers for all of them.</summary>
+    /// <summary>
+    /// A correction that also changes other cases needs the consent of the officer above, who is then responsible for
+    /// all of them.
+    /// </summary>
     private async Task<CorrectStep> CommandWithConsentAsync(Viewer viewer, FoundCase found, StepCorrection correction)
     {
         var command = CommandOf(viewer, found, correction);

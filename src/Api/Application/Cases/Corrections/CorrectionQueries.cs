@@ -232,7 +232,10 @@ public sealed class CorrectionQueries(
         static Text? ResultOf(VoteRecord? vote, Text? words) => vote is null ? words : new(vote.Vi, vote.En);
     }
 
-    /// <summary>"Everybody else" only fills the roll when it is sent, and a vote at a meeting has its number present from that roll.</summary>
+    /// <summary>
+    /// Leaves out "Everybody else", which is used only to fill in the roll when the form is submitted. For a vote at a
+    /// meeting, also leaves out the number present, which comes from the meeting's roll.
+    /// </summary>
     private static HashSet<string> OfferedFields(FoundCase found, SentForm sent, Viewer viewer)
     {
         var fields = CorrectionAccess.CorrectableFields(found, sent, viewer);

@@ -17,7 +17,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
 {
     private const int MaxNamed = 3;
 
-    /// <summary>A question has a limit of length, and the history has the whole value.</summary>
+    /// <summary>Values are truncated because a question's length is limited. The history has the whole value.</summary>
     private const int MaxValueLength = 400;
 
     /// <summary>For a case that was opened by mistake. Null if the viewer may not see it.</summary>
@@ -142,7 +142,8 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
 
         var officials = OfficialsWho(mayFix, found, context).ToList();
         var isRestricted = found.State.Class.IsNeedToKnow();
-        // a closed case admits nobody, but whoever is not involved in it may still be told of the mistake
+        // Nobody can get access to a closed case, but anybody who is not involved in it may still be notified of the
+        // mistake.
         if (isRestricted && found.State.IsClosed)
             officials.RemoveAll(post => IsInvolved(post.Person, found.State));
         else if (isRestricted)

@@ -56,6 +56,6 @@ public sealed record FixHelp(
     /// <summary>The case has ended, so nobody can ask for access any more.</summary>
     public bool IsClosed { get; init; }
 
-    /// <summary>The viewer needs no help after all.</summary>
+    /// <summary>The viewer may make the correction without help.</summary>
     public bool IsOwn { get; init; }
 }

@@ -8,7 +8,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Corrections;
 
-/// <summary>A step that follows the correction of another record of its meeting.</summary>
+/// <summary>A step that must be corrected too when another record of its meeting is corrected.</summary>
 /// <param name="Written">what the command would write</param>
 internal sealed record Follower(MeetingStep Record, Command Command, StepCorrected Written);
 
@@ -21,7 +21,7 @@ internal sealed class MeetingFollowUp
     /// <summary>The records that keep a value of their own.</summary>
     public List<MeetingStep> Unchanged { get; } = [];
 
-    /// <summary>The votes that follow when their meeting is entered again.</summary>
+    /// <summary>The votes that are updated later, when their meeting is entered again.</summary>
     public List<MeetingStep> Later { get; } = [];
 
     /// <summary>
@@ -30,13 +30,13 @@ internal sealed class MeetingFollowUp
     /// </summary>
     public List<(CaseId Case, Command Command)> Unseen { get; } = [];
 
-    /// <summary>Set if a record cannot follow. Nothing is corrected then.</summary>
+    /// <summary>Set if one of the other records cannot be updated. Nothing is corrected then.</summary>
     public Refusal? Refusal { get; set; }
 }
 
 /// <summary>
-/// Takes a correction to all records of its meeting. The day, the place and the people belong to the meeting, and go to its votes. A
-/// result belongs to its case, and goes to the meeting's minutes.
+/// Applies a correction to all records of the same meeting. The day, the place and the people belong to the meeting,
+/// and are copied to its votes. A result belongs to its case, and is copied to the meeting's minutes.
 /// </summary>
 [Singleton]
 public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRuns)
@@ -129,7 +129,10 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             }
         }
 
-        /// <summary>Gives a meeting what was corrected in one of its votes. If a stand-in had the duty there, the stand-in is corrected.</summary>
+        /// <summary>
+        /// Gives a meeting what was corrected in one of its votes. If the vote named the meeting's stand-in, the
+        /// stand-in field is corrected.
+        /// </summary>
         public async Task AddMeetingAsync(MeetingStep meeting)
         {
             held = VoteSheetFields.MeetingOf(meeting.Visit.Data, meeting.Visit.Record);
@@ -151,8 +154,9 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         }
 
         /// <summary>
-        /// Copies the changed facts to a record that had the same values. One with its own, such as a stand-in, keeps it.
-        /// So does the record about the person who is now named, who had no duty there.
+        /// Copies the changed facts to a record that had the same values. A record that had a different value, such as
+        /// a stand-in, keeps it. So does a record whose subject is the newly named person, because that person had no
+        /// duty in it.
         /// </summary>
         public async Task AddCopyAsync(MeetingStep other, IEnumerable<string> common)
         {
@@ -178,14 +182,14 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         }
 
         /// <summary>
-        /// Adds the records that only share the body and the day. If one of them cannot move to the new day, they were another meeting,
-        /// and all stay.
+        /// Adds the records that only share the body and the day. If one of them cannot move to the new day, they are
+        /// treated as another meeting, and all of them stay unchanged.
         /// </summary>
         public async Task AddSameDayAsync(MeetingStep[] all)
         {
             if (Result.Refusal is not null)
                 return;
-            // a meeting comes before its votes, which then have followed it
+            // Meetings come first, because correcting a meeting also corrects its votes.
             MeetingStep[] others =
             [
                 .. all.Where(other => !seen.Contains(other.Key)).OrderBy(other => other.Visit.Sitting is not null),

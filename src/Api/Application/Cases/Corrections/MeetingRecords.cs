@@ -94,7 +94,10 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         return ([.. final], [.. waiting]);
     }
 
-    /// <summary>Returns the steps that the same body has recorded for the same day, and not as another meeting. Restricted cases take no part.</summary>
+    /// <summary>
+    /// Returns the steps that the same body has recorded for the same day, unless they belong to a different meeting.
+    /// Restricted cases are left out.
+    /// </summary>
     internal async Task<MeetingStep[]> OnSameDayAsync(MeetingStep own, Viewer viewer)
     {
         if (own.Visit is not { Body: { } seat, EventDate: var day } || WaitingVote.IsRestricted(own.State, own.Node))

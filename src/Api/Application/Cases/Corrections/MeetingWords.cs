@@ -6,7 +6,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Corrections;
 
-/// <summary>Names the cases and the unnumbered papers that a correction reaches through its meeting.</summary>
+/// <summary>
+/// Describes the other cases and the unnumbered papers of the same meeting that a correction also changes.
+/// </summary>
 internal static class MeetingWords
 {
     public static IEnumerable<string> Describe(MeetingFollowUp followUp, ViewContext context)

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases.Corrections;
 
 /// <summary>What happens to a numbered paper when a value that it states is corrected.</summary>
 /// <param name="Commands">issue the correcting paper, or ask its issuer to; none if that must be done in person</param>
-/// <param name="Words">says so to the viewer</param>
+/// <param name="Words">explains this to the viewer</param>
 internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Words)
 {
     /// <summary>Somebody else has to correct the paper.</summary>
@@ -32,7 +32,10 @@ public sealed class PaperFollowUps(
     internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
         meetings.PrepareAsync(proposal, found, context);
 
-    /// <summary>Returns the commands to the other cases of a meeting and their papers, and the words that name them all.</summary>
+    /// <summary>
+    /// Returns the commands to the other cases of a meeting and their papers, and the sentences that describe these
+    /// changes.
+    /// </summary>
     /// <param name="isAgreed">false for a proposal: who corrects a paper is decided when it is approved</param>
     internal async Task<(List<(CaseId Case, Command Command)> Commands, List<string> Words)> InOtherCasesAsync(
         MeetingFollowUp meeting,
@@ -98,7 +101,10 @@ public sealed class PaperFollowUps(
         return await requests.ClosingAsync(id, paper, correct, shown);
     }
 
-    /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
+    /// <summary>
+    /// Issues a correcting paper for each paper that the viewer may correct. For any other paper, sends a request to
+    /// its issuer.
+    /// </summary>
     internal async Task<List<PaperFollowUp>> PrepareAsync(
         IReadOnlyList<AffectedPaper> papers,
         StepCorrected correction,
@@ -128,7 +134,8 @@ public sealed class PaperFollowUps(
     {
         var paper = affected.Paper;
         var name = FixContacts.NameOf(paper, context);
-        // the national system gives the number, and a private value is worded by hand
+        // The correcting paper cannot be issued automatically if only private values change, or if the national system
+        // must give its number.
         if (affected.Changes.Count == 0 || await signing.IssuesNationallyAsync(paper.Issuer))
             return new(
                 [],

@@ -29,8 +29,11 @@ public sealed partial class PaperRequests(CaseStore cases)
             .FirstOrDefault(exchange => question is null || exchange.Question.Id == question);
     }
 
-    /// <summary>Returns the commands that close the requests which a correcting paper meets, also those to somebody else.</summary>
-    /// <param name="shown">the request that filled the form; it is met even in other words</param>
+    /// <summary>
+    /// Returns the commands that close the requests which a correcting paper fulfils, including requests to other
+    /// people.
+    /// </summary>
+    /// <param name="shown">the request that filled the form; it counts as fulfilled even if the wording differs</param>
     internal async Task<List<Command>> ClosingAsync(CaseId id, string paper, CorrectPaper correct, Exchange? shown)
     {
         var whole = (await cases.FindAsync(ReadScope.ForSystem, id))!;

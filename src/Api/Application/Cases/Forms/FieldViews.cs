@@ -50,7 +50,9 @@ internal static class FieldViews
         ];
     }
 
-    /// <summary>Checks whether a condition may change while somebody fills in these fields. A named term may read any of them.</summary>
+    /// <summary>
+    /// Whether a condition's result may change while somebody fills in these fields. A named term may read any of them.
+    /// </summary>
     public static bool ReadsAnswers(Condition? condition, ImmutableArray<Field> fields)
     {
         var names = condition

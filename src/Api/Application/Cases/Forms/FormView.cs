@@ -54,7 +54,10 @@ public sealed record FieldView
     [JsonIgnore]
     public JsonElement? Given { get; init; }
 
-    /// <summary>For a date: the days that one tap enters. The id of each is the day as it is typed.</summary>
+    /// <summary>
+    /// For a date: suggested days that the user can enter with one tap. Each id is the day in the format in which it is
+    /// typed.
+    /// </summary>
     [JsonIgnore]
     public IReadOnlyList<OptionView> LikelyDays { get; init; } = [];
     public string? Help { get; init; }
@@ -102,7 +105,7 @@ public sealed record FieldView
     public FieldView? KeyColumn =>
         Fields?.Where(column => column.ReadOnly && (column.Unique || column.Required)).MaxBy(column => column.Unique);
 
-    /// <summary>The options of a column, and whoever was looked up for its rows.</summary>
+    /// <summary>The options of a column, plus the people or organisations that its rows already contain.</summary>
     [JsonIgnore]
     public IEnumerable<OptionView> Choices =>
         (Options ?? []).UnionBy(Named?.Select(named => new OptionView(named.Key, named.Value)) ?? [], option =>
@@ -113,7 +116,10 @@ public sealed record FieldView
     public bool ReadOnly { get; init; }
     public bool Private { get; init; }
 
-    /// <summary>Draft, else prefill, else the earlier visit. Dates "2026-02-03", member and organisation their id, repeat a list of objects.</summary>
+    /// <summary>
+    /// The value from the draft, else the prefilled value, else the value from the earlier visit. A date is like
+    /// "2026-02-03", a member or an organisation is its id, and a repeat is a list of objects.
+    /// </summary>
     public JsonElement? Value { get; init; }
 
     /// <summary>The value as display text for the check-answers page: names instead of ids, dates as 05/02/2026.</summary>
@@ -180,7 +186,8 @@ public sealed record BallotView(int Base, int Needed, int PresentNeeded, IReadOn
 public sealed record BallotGradeView(string Id, string Name, string Short, string Sum, int Needed, string? Barred)
 {
     /// <summary>
-    /// Ends: the grade is the result. GoesUp: no grade is, and the whole tally goes up. FlowsDown: the votes count for the next grade.
+    /// Ends: the grade is the result. GoesUp: no grade is the result, and the whole tally goes to the level above.
+    /// FlowsDown: the votes count for the next grade.
     /// </summary>
     public const string Ends = "ends",
         GoesUp = "goes-up",

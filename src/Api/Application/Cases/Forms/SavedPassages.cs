@@ -9,7 +9,8 @@ namespace Procedures.Api.Application.Cases.Forms;
 internal static class SavedPassages
 {
     /// <summary>
-    /// Returns the words in the viewer's draft, or else those that the step was last sent with. So a step that comes back keeps them.
+    /// Returns the text in the viewer's draft, or else the text with which the step was last submitted. So a returned
+    /// step keeps its text.
     /// </summary>
     public static ImmutableSortedDictionary<string, string> Find(FoundWorkItem open) =>
         FromDraft(open.Item, open.Draft) ?? LastSent(open) ?? ImmutableSortedDictionary<string, string>.Empty;
@@ -20,7 +21,9 @@ internal static class SavedPassages
             Passages = completion.OnSheet ? Merge(Find(open), completion.Passages) : completion.Passages ?? Find(open),
         };
 
-    /// <summary>A shared sheet reads no history, so its row gets only the words of the sheet and of the viewer's draft.</summary>
+    /// <summary>
+    /// A shared sheet reads no history, so its row gets only the text typed on the sheet and in the viewer's draft.
+    /// </summary>
     public static CompleteWorkItem AddTo(CompleteWorkItem completion, SheetWork row) =>
         completion with
         {

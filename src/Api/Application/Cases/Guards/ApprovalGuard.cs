@@ -9,7 +9,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Guards;
 
 /// <summary>
-/// Refuses to issue a text that its signer has not approved, or that the national system issues: on the step's page, on a sheet and over the API.
+/// Refuses to issue a paper that its signer has not approved, or that the national system issues. This applies on the
+/// step's page, on a sheet and over the API.
 /// </summary>
 [Singleton]
 public sealed class ApprovalGuard(

@@ -5,8 +5,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Guards;
 
 /// <summary>
-/// The rules for completing work that the engine cannot check, because they reach beyond one case. A step, a sheet, an agenda, a sitting
-/// and the issuing of papers all pass this one list. Each method answers with the refusal of each command, or null if it may be written.
+/// The rules for completing work that the engine cannot check, because they reach beyond one case. Completing a step, a
+/// sheet, an agenda or a sitting, and issuing papers, all go through these checks. Each method returns the refusal of
+/// each command, or null if it may be written.
 /// </summary>
 [Singleton]
 public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals, QuotaGuard quota)
@@ -31,7 +32,10 @@ public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals
         ViewContext context
     ) => CheckAsync(commands, context, needsApproval: true);
 
-    /// <summary>Checks a form on its way to the check page. Its paper is submitted to the signer there, so it needs no approval yet.</summary>
+    /// <summary>
+    /// Checks a form before its check-answers page is shown. Its paper is submitted to the signer there, so it needs no
+    /// approval yet.
+    /// </summary>
     public async Task<Refusal?> CheckBeforeApprovalAsync(CaseState @case, Command command, ViewContext context) =>
         (await CheckAsync([(@case, command)], context, needsApproval: false))[0];
 

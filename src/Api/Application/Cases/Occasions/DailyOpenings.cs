@@ -13,7 +13,8 @@ namespace Procedures.Api.Application.Cases.Occasions;
 
 /// <summary>
 /// Opens the cases that the register calls for, every morning at six. For each procedure with a daily start, it opens a case for every
-/// member who meets the condition and whose day has come. It does so once per member and per the values that the procedure names. This
+/// member who meets the condition and whose day has come. It opens one case per member for each combination of the
+/// values that the procedure names. This
 /// includes imported members and those whose day passed while the host was down. <see cref="PeriodOpenings"/> opens recurring cases.
 /// Nothing is opened before a procedure's first day (<see cref="ProcedureUse.FirstDayOf"/>), if it has none, or where it is not in use.
 /// </summary>
@@ -39,7 +40,9 @@ public sealed class DailyOpenings(
     /// <summary>Opens the cases that are due and returns their number; 0 if it is not yet time.</summary>
     public Task<int> RunDueAsync(Instant now, CancellationToken cancel = default) => RunDueAsync(now, now.Day, cancel);
 
-    /// <summary>The same for a clock that is being moved on to the day <paramref name="goal"/>.</summary>
+    /// <summary>
+    /// Opens the cases that are due while the clock is being moved forward to the day <paramref name="goal"/>.
+    /// </summary>
     public async Task<int> RunDueAsync(Instant now, DateOnly goal, CancellationToken cancel)
     {
         var due = await NextAsync(cancel);
@@ -62,7 +65,9 @@ public sealed class DailyOpenings(
         return opened;
     }
 
-    /// <summary>A procedure that failed in the morning does not wait for the next one.</summary>
+    /// <summary>
+    /// Retries the procedures that failed in the morning run, so that they do not wait for the next morning.
+    /// </summary>
     private async Task<int> RetryAsync(Instant now, CancellationToken cancel)
     {
         if (await quarantine.DueAsync(WorkKind.Openings, cancel) is not [_, ..] failed)

@@ -26,7 +26,8 @@ public sealed class PeriodOpenings(
     ILogger<PeriodOpenings> log
 )
 {
-    // kept small: officials are working on the morning when thousands of meetings open, and each of their steps waits for a batch
+    // Kept small: thousands of meetings open on one morning while officials are working, and each step that they submit
+    // must wait for a batch to finish.
     private const int BatchSize = 8;
 
     /// <returns>how many were opened</returns>

@@ -43,7 +43,7 @@ public sealed class SuggestedWork(
         "This suggestion already has a case, has been dismissed or no longer applies."
     );
 
-    /// <summary>What waits for the viewer, the oldest first.</summary>
+    /// <summary>Lists the viewer's open suggestions, oldest first.</summary>
     public async Task<Page<SuggestionView>> WaitingAsync(
         Viewer viewer,
         string? cursor,
@@ -131,7 +131,10 @@ public sealed class SuggestedWork(
         return isShown ? found : null;
     }
 
-    /// <summary>An unconfirmed account gets no suggestion of a restricted case. Nor does it get an inspection post's, which may name a sanction.</summary>
+    /// <summary>
+    /// An unconfirmed account gets no suggestion of a restricted case. It also gets none that are addressed to an
+    /// inspection post, because they may name a sanction.
+    /// </summary>
     private SuggestionReader ReaderOf(Viewer viewer)
     {
         var posts = viewer.Posts.Select(post => (post.Organisation, post.Role)).Distinct();

@@ -85,7 +85,9 @@ public sealed class SuggestionFinder(
         return changed.Count > 0 && await DropObsoleteAsync(changed, now);
     }
 
-    /// <summary>Removes the suggestions of a campaign for the units that one from above covers now.</summary>
+    /// <summary>
+    /// Removes the suggestions to start a campaign in units that a higher organisation's campaign now covers.
+    /// </summary>
     public async Task DropCoveredAsync(Definition definition, OrganisationId launcher, DateOnly today)
     {
         var covered = new List<StoredSuggestion>();

@@ -9,7 +9,10 @@ namespace Procedures.Api.Application.Cases.Questions;
 /// <summary>Lists the people whom a viewer may want to ask about a case. The caller removes those without access.</summary>
 internal static class Colleagues
 {
-    /// <summary>Returns the likeliest first: earlier partners, the officers above, whoever works on the case, then the other officials.</summary>
+    /// <summary>
+    /// Returns the likeliest first: the other people in the viewer's earlier questions, the officers above, whoever
+    /// works on the case, then the other officials.
+    /// </summary>
     public static PersonId[] Candidates(
         FoundCase found,
         IEnumerable<Exchange> exchanges,
@@ -46,7 +49,7 @@ internal static class Colleagues
                 .Union(insiders),
         ];
 
-        // the province counts only if it is next above the viewer
+        // The province is included only if it is directly above the viewer.
         IEnumerable<OrganisationId> Upwards(OrganisationId start) =>
             directory
                 .AncestorsAt(start, context.Today)

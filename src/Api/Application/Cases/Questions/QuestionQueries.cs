@@ -45,7 +45,9 @@ public sealed class QuestionQueries(
         );
     }
 
-    /// <summary>Returns the questions that wait for or from the viewer, and the answers that the viewer has not read.</summary>
+    /// <summary>
+    /// Returns the open questions to or from the viewer, and the answers that the viewer has not read.
+    /// </summary>
     public async Task<IReadOnlyList<InboxQuestionView>> InboxAsync(Viewer viewer, Language language)
     {
         var questions = await waiting.ListAsync(viewer.Person);

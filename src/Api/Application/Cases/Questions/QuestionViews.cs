@@ -46,7 +46,7 @@ public sealed record ColleagueView(int Person, string Name, string? Post, DateOn
 /// <param name="Id">the id of the task</param>
 public sealed record TalkWorkView(string Id, StepReference Step);
 
-/// <summary>A question in an inbox. Its words are read in the case.</summary>
+/// <summary>A question in an inbox. Its text is shown only in the case.</summary>
 /// <param name="Mine">the viewer has asked it; otherwise the viewer is asked</param>
 /// <param name="With">the name of the other person</param>
 /// <param name="State">waiting, answered or colleague-gone</param>

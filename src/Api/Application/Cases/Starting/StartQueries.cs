@@ -177,7 +177,9 @@ public sealed class StartQueries(
         return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
     }
 
-    /// <summary>A procedure with openings offers only the period of the link, if that is around today.</summary>
+    /// <summary>
+    /// A procedure with openings offers only the period that the link names, and only if that period is near today.
+    /// </summary>
     private static Period[] NamedPeriod(Definition definition, string? named, ViewContext context)
     {
         if (named is null)
@@ -187,7 +189,9 @@ public sealed class StartQueries(
         return [.. outlook.NearPeriods().Where(period => period.Id == named).Take(1)];
     }
 
-    /// <summary>The period that people mean: the last one while a case for it is still suggested, or else the running one.</summary>
+    /// <summary>
+    /// The default period: the previous one while a case for it is still suggested, or else the current one.
+    /// </summary>
     private static Period? UsualPeriod(Definition definition, ViewContext context)
     {
         if (PeriodsOf(definition, context.Today) is not [var last, var running])

@@ -9,7 +9,7 @@ public sealed record GivenSubject(int? Member = null, int? Organisation = null)
 {
     public static readonly GivenSubject None = new();
 
-    /// <summary>The id of the period that the case is for. Null: the running one.</summary>
+    /// <summary>The id of the period that the case is for. Null: the default period.</summary>
     public string? Period { get; init; }
 }
 
@@ -29,7 +29,10 @@ public sealed record StartForm(Definition Procedure, Situation? Situation)
     /// <summary>The posts that start it, by name.</summary>
     public string Starters { get; init; } = "";
 
-    /// <summary>The last and the running period, for a procedure that has one case in each. A year is often rated in January.</summary>
+    /// <summary>
+    /// The previous and the current period, for a procedure that has one case in each. A year is often rated in
+    /// January.
+    /// </summary>
     public IReadOnlyList<Period> Periods { get; init; } = [];
 
     /// <summary>The chosen one of <see cref="Periods"/>.</summary>

@@ -164,7 +164,7 @@ public sealed class AgendaCommands(
     {
         var lines = new List<(AgendaLineView, CompleteRequest)>();
         var unrecorded = new List<UnrecordedLine>();
-        // only a meeting has lines, and one that was held has no outcome to choose
+        // Only a meeting has lines. A request for a meeting that was held names no outcome.
         if (
             request.Data is not { ValueKind: JsonValueKind.Object } data
             || !Value.GetValue(data, MeetingFields.Lines).Items.Any(IsTicked)

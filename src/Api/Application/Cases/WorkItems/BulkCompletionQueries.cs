@@ -175,7 +175,7 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     public FieldView? Field(string id) => Item?.Form.Fields.FirstOrDefault(field => field.Id == id && field.Shown);
 }
 
-/// <summary>The steps among ticked tasks.</summary>
+/// <summary>One of the steps among the ticked tasks, with its tasks.</summary>
 public sealed record BulkStepView(string Name, IReadOnlyList<WorkItemKey> Items);
 
 /// <summary>

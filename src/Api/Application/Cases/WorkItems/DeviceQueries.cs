@@ -26,8 +26,9 @@ public sealed class DeviceQueries(
     public bool MayStore { get; } = configuration.GetValue("Offline:Enabled", defaultValue: true);
 
     /// <summary>
-    /// The key with which a browser encrypts the viewer's unsent work. Only the viewer's pages carry it, so nobody can read that work
-    /// after the session. It never changes, so the viewer's next session can.
+    /// The key with which a browser encrypts the viewer's unsent work. Only the viewer's pages contain it, so nobody
+    /// can read that work once the session has ended. The key never changes, so the viewer can read the work again in
+    /// the next session.
     /// </summary>
     public string DraftKeyOf(Viewer viewer) =>
         Convert.ToHexStringLower(settings.KeyFor($"device-drafts/{viewer.Person}"));

@@ -105,7 +105,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
             {
                 Campaign = rows[0].Sheet!.Value.Campaign is { } campaign ? campaigns.GetValueOrDefault(campaign) : null,
             };
-            // a line for several parts of one sitting is named after their campaign
+            // a line that groups several sheets is named after their campaign
             result.Add(
                 sheet.Campaign is { } name && rows.Any(row => row.Sheet != rows[0].Sheet)
                     ? sheet with

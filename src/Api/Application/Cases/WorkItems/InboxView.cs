@@ -8,9 +8,9 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// <param name="Q">parts of a name, a case number, an organisation or a step</param>
 /// <param name="Only">the quick filter: late, week (due by Sunday), returned or draft</param>
 /// <param name="Step">"{procedure}/{step}"</param>
-/// <param name="Organisation">cases of this organisation alone</param>
+/// <param name="Organisation">only the cases of this organisation</param>
 /// <param name="Sort">due (late first), new or name</param>
-/// <param name="Group">step or organisation: says how many items each has</param>
+/// <param name="Group">step or organisation: the answer counts the items of each group</param>
 public sealed record InboxQuery(
     string? Box = null,
     string? Q = null,
@@ -47,7 +47,7 @@ public sealed record InboxView(
     /// <summary>The number of items that match the filters, on all pages. In the box "done" with a search, only those on this page.</summary>
     public int Total { get; init; }
 
-    /// <summary>How many of them each value of "only" would leave.</summary>
+    /// <summary>How many items match each value of the quick filter "only".</summary>
     public InboxOnlyView Only { get; init; } = new(0, 0, 0, 0);
 
     /// <summary>The groups in the order of their first items; empty when none were asked for.</summary>
@@ -60,7 +60,7 @@ public sealed record InboxView(
 /// <param name="Key">the sheet's key in URLs</param>
 /// <param name="Name">the name of the work on the sheet</param>
 /// <param name="Count">rows that wait</param>
-/// <param name="Deadline">that of its most urgent row</param>
+/// <param name="Deadline">the deadline of its most urgent row</param>
 /// <param name="On">the date to which these rows were put off</param>
 public sealed record InboxSheetView(
     string Key,

@@ -108,7 +108,8 @@ internal sealed class OpenWorkItem(
             Issues = step.Issues is not null,
             OwnPapers = [.. OwnPapers()],
             EventDate = step.EventDate,
-            // the day of a count may be out of order; a list has too many rows to try each
+            // the date of a vote count may be out of order; a list is left out, because it has too many rows for a dry
+            // run of each
             MayWarn = step.Checks.Any(check => check.Warns) || step is { IsConfirmed: true, Together.List: false },
             IsRestricted = Projection.ClassOf(item.Step, @case.Class, definition).IsNeedToKnow(),
             DevicePermit = DevicePermit.ForStep(step, offer, @case, definition),
@@ -212,7 +213,7 @@ internal sealed class OpenWorkItem(
             RequiredWithIt = defined is not null && HumanStep.IsRequiredWithOutcome(defined),
             IsExpected =
                 offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
-            // nothing tells yet whether a new case began on paper
+            // the date of a first step is a guess, because we do not know yet whether the case began on paper
             IsGuess = defined?.GuessesAnswer() == true || field.Id == StepDay.FieldId && step.Opens,
             Help =
                 defined is { Prefill: PathTerm { Path: "register.nextNumber" } } && field.Given is null
@@ -287,7 +288,7 @@ internal sealed class OpenWorkItem(
             yield return ComputedOutcome();
         foreach (var offered in offer.Outcomes)
         {
-            // only the person who does the step learns that it can end in a restricted way
+            // only a person who may do the step sees its restricted outcomes
             if (!offered.Outcome.Class.IsNeedToKnow() || MayDoWork)
                 yield return OutcomeOf(offered, hidden);
         }

@@ -95,7 +95,7 @@ internal static class ScoreAndBallotFields
             scores.Chosen
         );
 
-    /// <summary>The reason may be a sanction, which a copy on a device must not name.</summary>
+    /// <summary>The reason may be a sanction, which an offline copy must not reveal.</summary>
     private static string? WhyBarred(Text? reason, ViewContext context) =>
         reason is { } why ? context.Say(context.Viewer.IsOfflineCopy ? SanctionWords.NeutralReason : why) : null;
 }

@@ -87,7 +87,7 @@ internal static class SharedSheetLayout
         };
     }
 
-    /// <summary>An obstacle that other rows of this sheet remove does not count.</summary>
+    /// <summary>An obstacle is ignored if other rows of this sheet will remove it.</summary>
     private static bool Waits(BulkLineView line, HashSet<string> casesHere) =>
         line is { IsOpen: true, Rows.Count: 1 }
         && line.Item!.Obstacles.Any(obstacle =>
@@ -101,7 +101,10 @@ internal static class SharedSheetLayout
         return row with { PutOff = date };
     }
 
-    /// <summary>A step's day starts as today. Folded below each row, it would be recorded unseen.</summary>
+    /// <summary>
+    /// Moves the event date to the header. It defaults to today, so in a collapsed row it would be recorded without
+    /// anybody seeing it.
+    /// </summary>
     private static BulkCompletionRowView WithDayInHeader(BulkCompletionRowView row)
     {
         if (

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// <summary>A sheet on which somebody will work in a campaign, with the names of its steps in their order.</summary>
 public sealed record PlannedSheet(string Name, IReadOnlyList<string> Steps, bool IsCurrent);
 
-/// <summary>Reads from the workflows which sheets follow each other. Pure.</summary>
+/// <summary>Finds the order of the shared sheets in the workflows. Pure.</summary>
 internal static class SheetPlans
 {
     public static IEnumerable<HumanStep> StepsOnSheets(Definition definition) =>

@@ -23,8 +23,9 @@ public sealed record SheetQuota(
     public OptionView Lower => Grades.SkipWhile(grade => grade.Id != Drawn.Grade).Skip(1).FirstOrDefault() ?? Grade;
     public bool IsOver => Groups.Any(group => group.Refusal is not null);
 
-    /// <param name="sheet">with what was typed in its fields</param>
-    /// <param name="isDecided">whether a row is decided with the sheet; other rows take no place yet</param>
+    /// <param name="sheet">the sheet, with the typed values in its fields</param>
+    /// <param name="isDecided">whether a row is decided with the sheet; other rows do not use a place in the quota
+    /// yet</param>
     /// <param name="others">see <see cref="Others"/></param>
     public static SheetQuota? From(
         BulkCompletionView sheet,

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 [Singleton]
 public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
 {
-    /// <summary>A person who has not typed for this long is taken to have left.</summary>
+    /// <summary>We assume that a person has left if they have not typed for this long.</summary>
     private static readonly TimeSpan IdleLimit = TimeSpan.FromHours(4);
 
     /// <summary>"Đồng chí Rơ Châm Bình cũng đang ghi phiếu này (20:11)."; null: nobody else is there.</summary>

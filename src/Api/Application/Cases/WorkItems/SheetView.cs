@@ -91,5 +91,5 @@ public sealed record SheetNumberView(string Id, string Label, decimal Value)
 
 public sealed record SheetRowsView(string Id, string Label, IReadOnlyList<SheetRowView> Rows);
 
-/// <param name="Person">null where the row is about nobody</param>
+/// <param name="Person">null if the row is not about a person</param>
 public sealed record SheetRowView(string Name, string? Note, int? Person);

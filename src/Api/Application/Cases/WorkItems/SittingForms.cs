@@ -69,7 +69,10 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         ];
     }
 
-    /// <summary>Returns the votes that a meeting without an agenda may take, each with its counts. Nobody enters their own case.</summary>
+    /// <summary>
+    /// Returns the votes that a meeting without an agenda may take, each with its counts. A vote about the person who
+    /// fills in the form is left out.
+    /// </summary>
     private async Task<List<ItemFormView>> WaitingVotesAsync(
         Sitting meeting,
         JsonElement form,
@@ -194,7 +197,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
 
         FieldView AsAsked(FieldView field)
         {
-            // a count says that a cell has voted, so it is never filled in beforehand
+            // an entered count means that the cell has voted, so counts are never prefilled
             var isOfCell = !WaitingVote.IsAt(vote.Step);
             if (isOfCell && field.Id is VoteSheetFields.For or VoteSheetFields.Against)
                 return field;

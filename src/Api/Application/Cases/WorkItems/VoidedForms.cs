@@ -35,7 +35,10 @@ internal static class VoidedForms
         (field.Prefill?.References ?? []).All(reference => sources.Contains(reference.Name.Split('.')[0]))
         && field.Fields.All(column => ReadsOnly(column, sources));
 
-    /// <summary>Returns the sources of prefills that cannot have made the sent form wrong. A date that starts as today is the user's own.</summary>
+    /// <summary>
+    /// Returns the prefill sources that have not changed since the form was sent. "today" is included, because such a
+    /// date counts as the user's own entry.
+    /// </summary>
     private static HashSet<string> UnchangedSince(SentForm sent, FoundWorkItem open)
     {
         var since = open

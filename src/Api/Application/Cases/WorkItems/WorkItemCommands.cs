@@ -236,7 +236,7 @@ public sealed class WorkItemCommands(
 
     /// <summary>
     /// Saves a draft that only its author sees. Refused if the work is no longer open, a colleague has claimed it, another window has
-    /// saved since, or the draft passes a limit of its step.
+    /// saved since, or the draft exceeds a limit of its step.
     /// </summary>
     public async Task<DraftSaving> SaveDraftAsync(Viewer viewer, WorkItemKey key, DraftRequest request)
     {

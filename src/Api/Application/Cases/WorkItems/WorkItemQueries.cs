@@ -30,7 +30,7 @@ public sealed class WorkItemQueries(
     IExampleWords? exampleWords = null
 )
 {
-    // more than one meeting can handle; any further work stays on the sheet
+    // this is more than a single meeting can handle; any further work stays on the sheet
     private const int MaxLines = 20;
 
     /// <summary>A list longer than this does not build a form for each row, because all rows are answered alike.</summary>
@@ -184,7 +184,8 @@ public sealed class WorkItemQueries(
             item.Assignees.Any(assignee => assignee.Person == viewer.Person)
             && (definition.Step(item.Step).Campaign is null || item.Part == SubCases.Launching);
 
-        // a step that has come back waits for something, and so does a meeting that was just called
+        // do not go on to the same step again, or to a meeting that was just convened: both wait for something else
+        // first
         bool IsNew(WorkItem item) =>
             item.Step != done.Step.Id || item.Part != done.Sheet?.Part?.Id && !definition.Step(item.Step).IsMeeting;
 
@@ -207,7 +208,7 @@ public sealed class WorkItemQueries(
         return await quota.FitExamplesAsync(form, found.State, found.Item, by, context);
     }
 
-    /// <summary>Those of the cases that the viewer may see.</summary>
+    /// <summary>Returns only the cases that the viewer may see.</summary>
     public async Task<IReadOnlyList<CaseReference>> VisibleAsync(
         Viewer viewer,
         IReadOnlyCollection<CaseId> ids,

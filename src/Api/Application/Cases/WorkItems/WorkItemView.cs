@@ -218,7 +218,7 @@ public sealed record WorkItemView
     /// <summary>The step has changed since the viewer saved the draft. The typed values are kept.</summary>
     public required bool DraftIsStale { get; init; }
 
-    /// <summary>Comment kept in the draft, with outcome and return step chosen so far.</summary>
+    /// <summary>The comment, outcome and return step that are saved in the draft.</summary>
     public required DraftChoice? Draft { get; init; }
 
     /// <summary>The version of the draft itself.</summary>

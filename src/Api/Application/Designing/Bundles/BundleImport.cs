@@ -53,11 +53,12 @@ public sealed class BundleImport(
             : Unreadable;
 
     /// <summary>
-    /// Checks everything before it writes. The overrides come last and as an act of their own, because they may wait
-    /// for a second person. The same request again completes an interrupted import.
+    /// Checks everything before it writes. The overrides are saved last, in a separate action, because they may need
+    /// the approval of a second person. Repeating the request completes an interrupted import.
     /// </summary>
     /// <param name="chosen">the revision that the preview showed, by the id of the item</param>
-    /// <param name="withPublication">the items that replace something wait in the draft</param>
+    /// <param name="withPublication">overrides that replace existing content are kept in the draft until it is
+    /// published</param>
     public async Task<Result<BundleImported>> ImportAsync(
         IncomingDefinition incoming,
         JsonElement? bundle,

@@ -4,7 +4,7 @@ using Procedures.Overrides;
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>One template, rule or post of a bundle.</summary>
-/// <param name="Lines">what importing it enters</param>
+/// <param name="Lines">the overrides that importing it would add</param>
 internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<ProposedOverride> Lines)
 {
     public static string IdOf(ProposedOverride line) => $"{line.Kind}/{line.Key}";
@@ -15,7 +15,7 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
         Language language
     ) => lines.OrderBy(line => line.From).GroupBy(IdOf).Select(item => From([.. item], context, language));
 
-    /// <param name="lines">all lines about the item, by first day</param>
+    /// <param name="lines">all lines about the item, sorted by start date</param>
     private static BundledOverride From(ProposedOverride[] lines, OverrideContext context, Language language)
     {
         var first = lines[0];

@@ -6,8 +6,8 @@ using Procedures.Overrides;
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>
-/// The rule values, posts and templates of a bundle that wait in a draft. The draft is checked and tried with them.
-/// They replace the office's in the commit that publishes it.
+/// The rule values, posts and templates of a bundle that wait in a draft. The draft is checked and simulated with them.
+/// They replace the office's values in the commit that publishes the draft.
 /// </summary>
 internal sealed class PendingOverrides
 {

@@ -47,7 +47,7 @@ public sealed class FileCheck
         problems.AddRange(scenarios.SelectMany(scenario => scenario.Problems));
         var areAllRead = procedures.Length == found.Procedures.Length;
 
-        // the faults of the others are reported when they are checked themselves
+        // errors in the other procedures are ignored here; they are reported when those files are checked
         var others = FoundFiles
             .JsonFilesIn(workflows)
             .Where(path => Path.GetFileName(path) == ProcedureFile.UsualName)

@@ -1,11 +1,13 @@
 namespace Procedures.Api.Application.Designing.Checking;
 
-/// <summary>The files that a path stands for.</summary>
+/// <summary>The procedure files and scenario files that a path selects.</summary>
 internal sealed record FoundFiles(string[] Procedures, string[] Scenarios)
 {
     private static readonly EnumerationOptions AllBelow = new() { RecurseSubdirectories = true };
 
-    /// <summary>A procedure's file stands for its scenarios too, and a scenario for the procedure above it.</summary>
+    /// <summary>
+    /// A procedure's file also selects its scenarios. A scenario also selects the procedure in its parent folder.
+    /// </summary>
     public static FoundFiles FromPath(string path)
     {
         var isFolder = Directory.Exists(path);

@@ -48,7 +48,10 @@ internal sealed class ProcedureFile
         return step is null ? "$" : $"$.root.activities[{step.GetElementIndex()}]";
     }
 
-    /// <summary>The checks have no path for what is outside the steps, such as a connection. The readers have one.</summary>
+    /// <summary>
+    /// A check gives no path for a problem outside the steps, such as a connection. The readers report the same problem
+    /// with a path.
+    /// </summary>
     private string? PathWhenRead(DefinitionProblem problem) =>
         Document
             .Problems.Concat(UnknownProperties.List(Document))

@@ -126,7 +126,10 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         }
     }
 
-    /// <summary>A failure quotes the refusal that stopped the run in Vietnamese, as scenarios expect it.</summary>
+    /// <summary>
+    /// Translates the refusal that a failure quotes. The quote is in Vietnamese, because scenarios expect refusals in
+    /// that language.
+    /// </summary>
     private static string InEnglish(ScenarioFailure failure, ScenarioRun run)
     {
         if (run.Refusal is not { } refusal || failure.QuotesExpectedRefusal)

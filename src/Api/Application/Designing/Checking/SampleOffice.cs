@@ -13,7 +13,7 @@ internal sealed class SampleOffice
     private readonly ReferenceData data;
     private readonly IReadOnlyList<Definition> procedures;
 
-    /// <param name="procedures">those that the checked one may open or ask about</param>
+    /// <param name="procedures">the procedures that the checked procedure may open or ask about</param>
     public SampleOffice(ShippedFiles files, IReadOnlyList<Definition> procedures, DateOnly today)
     {
         var shipped = files.Shipped;

@@ -7,7 +7,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing.Descriptions;
 
-/// <summary>Puts a workflow into the words of its description. It names only the steps that the given definition has.</summary>
+/// <summary>
+/// Writes the text of a procedure's description. It names only the steps that the given definition has.
+/// </summary>
 internal sealed class ProcedureDescriber(Definition definition, ViewContext context)
 {
     private readonly Dictionary<string, NumberedStep> steps = definition
@@ -173,7 +175,10 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         return $"{interrupt.Name.Vi}{target}. {interrupt.Consequence?.Vi}";
     }
 
-    /// <summary>Posts of one place share its name: "Văn thư hoặc bí thư đảng ủy – Tỉnh ủy".</summary>
+    /// <summary>
+    /// Posts at the same place are listed together, and the place is named once: "Văn thư hoặc bí thư đảng ủy – Tỉnh
+    /// ủy".
+    /// </summary>
     private string DescribeAssignees(ImmutableArray<Who> who)
     {
         var byPlace = who.GroupBy(

@@ -19,7 +19,7 @@ public sealed record ProcedureDescription
     public required IReadOnlyList<string> Grounds { get; init; }
     public required IReadOnlyList<DescribedPhase> Phases { get; init; }
 
-    /// <summary>What follows the table of steps. None is empty.</summary>
+    /// <summary>The lists that follow the table of steps. Empty lists are left out.</summary>
     public required IReadOnlyList<DescribedList> Lists { get; init; }
 
     /// <summary>The procedure as far as the reader may see it.</summary>

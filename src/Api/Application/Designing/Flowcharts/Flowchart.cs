@@ -19,7 +19,7 @@ public sealed class Flowchart
 
     private readonly Dictionary<int, Diagram> foldedByWidth = [];
 
-    /// <param name="noteOf">A note without a line leaves the step its usual caption.</param>
+    /// <param name="noteOf">returns a step's note; if the note has no line, the step keeps its usual caption</param>
     /// <param name="taken">the lines and returns that a case has taken</param>
     internal Flowchart(
         Definition definition,
@@ -48,7 +48,9 @@ public sealed class Flowchart
     internal static Flowchart Build(Definition definition, ViewContext context) =>
         new(definition, context, node => new("ahead", "", "", context.Say(node.Label)));
 
-    /// <summary>Lays the diagram out. The folded one is kept, because several requests may share a large report's chart.</summary>
+    /// <summary>
+    /// Lays the diagram out. The folded diagram is cached, because several requests may share a large report's chart.
+    /// </summary>
     public Diagram Draw(int width, Unfolding unfolding)
     {
         lock (foldedByWidth)

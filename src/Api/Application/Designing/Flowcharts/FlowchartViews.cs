@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing.Flowcharts;
 
-/// <summary>Gives a flowchart to the API: all side paths are unfolded, and a chip becomes a line.</summary>
+/// <summary>Converts a flowchart for the API: all side paths are unfolded, and a chip becomes a line.</summary>
 internal static class FlowchartViews
 {
     public static FlowchartView Build(Flowchart chart)

@@ -41,7 +41,9 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
         }
     }
 
-    /// <summary>Printing is slow. The shortest paths to a step have skipped the most, so they stand for the others.</summary>
+    /// <summary>
+    /// Printing is slow, so only the shortest paths to a step are checked. They have skipped the most steps.
+    /// </summary>
     private static IEnumerable<PaperMoment> Shortest(IEnumerable<PaperMoment> moments) =>
         moments.OrderBy(moment => moment.Steps.Count).Take(MaxPaths);
 
@@ -84,7 +86,7 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
             string.Join(", ", gaps.Take(MaxNamedFields).Select(field => $"“{field.Label.In(language)}”").Distinct());
     }
 
-    /// <summary>The head and the signature are the same on all papers, and slow to compile.</summary>
+    /// <summary>The letterhead and the signature are the same on all papers, and slow to compile.</summary>
     [GeneratedRegex(@"\{\{>[^{}]*\}\}")]
     private static partial Regex SharedPart();
 }

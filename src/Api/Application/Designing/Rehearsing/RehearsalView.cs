@@ -21,7 +21,7 @@ public sealed record RehearsalView(
 );
 
 /// <param name="Kind">dead-end, which blocks publishing; stop, notice-to-nobody or gap-in-paper</param>
-/// <param name="Scenario">shows it in the simulator</param>
+/// <param name="Scenario">a scenario that reproduces it in the simulator</param>
 public sealed record FindingView(string Kind, string Node, TextView Text, JsonElement Scenario)
 {
     private static readonly JsonSerializerOptions Short = new(JsonSerializerDefaults.Web)

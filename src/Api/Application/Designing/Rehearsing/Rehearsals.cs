@@ -34,7 +34,9 @@ public sealed class Rehearsals(
 
     private sealed record RehearsalRun(Rehearsal Rehearsal, ScenarioGiven Given);
 
-    /// <summary>Null is the built-in scene, for an office that has no cell yet.</summary>
+    /// <summary>
+    /// The cells in which to rehearse. An office without cells gets one null entry, which means the built-in scene.
+    /// </summary>
     private OrganisationId?[] Places =>
         [
             .. RehearsalPlaces
@@ -43,7 +45,7 @@ public sealed class Rehearsals(
                 .DefaultIfEmpty(),
         ];
 
-    /// <param name="place">from 0</param>
+    /// <param name="place">the index of the place, from 0</param>
     /// <returns>null if there is no such place</returns>
     public async Task<RehearsalView?> RehearseNewCaseAsync(Definition draft, int place, CancellationToken cancel)
     {
@@ -101,7 +103,9 @@ public sealed class Rehearsals(
         return errors.IsEmpty ? null : HasDeadEnd with { Errors = errors };
     }
 
-    /// <summary>Some steps exist only in one kind of cell, so a move is tried in each place until it gets there.</summary>
+    /// <summary>
+    /// Some steps exist only in one kind of cell, so a move is tried in each place until a case reaches the step.
+    /// </summary>
     private async Task<RehearsalRun?> RunAsync(Definition draft, MoveRehearsal move, CancellationToken cancel)
     {
         foreach (var place in Places)

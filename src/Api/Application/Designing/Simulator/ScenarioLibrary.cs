@@ -123,7 +123,7 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
         return scenarios.IsShipped(procedure, name) ? ReadOnly : Refusals.NotFound;
     }
 
-    /// <summary>Reads a whole scenario file, or one variant alone with what is given and its steps.</summary>
+    /// <summary>Reads a whole scenario file, or a single variant that has only "given" and "steps".</summary>
     public static Result<Scenario> Read(string procedure, JsonElement? given, string name = "Thử")
     {
         if (given is not { ValueKind: JsonValueKind.Object } json)

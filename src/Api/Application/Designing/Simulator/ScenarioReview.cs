@@ -33,7 +33,7 @@ public sealed class ScenarioReview(
     private const int MaxUpdates = 40;
     private const int MaxEarlierVersions = 5;
 
-    /// <summary>As <see cref="Scenario.Read"/> reads a file.</summary>
+    /// <summary>Property names ignore case, as in <see cref="Scenario.Read"/>.</summary>
     private static readonly JsonNodeOptions AnyCase = new() { PropertyNameCaseInsensitive = true };
 
     public async Task<ScenarioReport> ReportAsync(Definition definition, CancellationToken cancel)
@@ -87,7 +87,7 @@ public sealed class ScenarioReview(
             if ((await runs.JudgeAsync(scenario, variant, definition, rules, cancel)).Failure is not { } failsToday)
                 continue;
             var (baseline, data, passedBefore) = await BaselineAsync(scenario, variant, definition, rules, cancel);
-            // under the rules with which it once passed, the failure is the workflow's own
+            // run it with the rules under which it once passed, so that only the workflow can cause the failure
             var explanation = (await runs.RunAsync(scenario, variant, definition, data, cancel)).Failure ?? failsToday;
             var copy = json.DeepClone();
             var updates = await AdaptAsync(copy, index, baseline, definition, rules.AfterUpdate(data), cancel);

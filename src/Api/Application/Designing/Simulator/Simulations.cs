@@ -55,7 +55,9 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         }
     }
 
-    /// <summary>A place with its people, and all procedures with the one under test among them.</summary>
+    /// <summary>
+    /// The setting of a run: a place with its people, and all procedures, including the one under test.
+    /// </summary>
     internal sealed record Stage(
         ScenarioSetting Ground,
         Definition[] Definitions,

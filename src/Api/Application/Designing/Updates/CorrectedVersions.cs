@@ -31,7 +31,7 @@ public sealed class CorrectedVersions(
     ReferenceDataCache referenceData
 )
 {
-    /// <summary>By the ids of two published versions, which never change.</summary>
+    /// <summary>A cache, keyed by the ids of two published versions. Published versions never change.</summary>
     private readonly ConcurrentDictionary<(string From, string To), ReleaseNote[]> corrections = [];
 
     /// <summary>Leaves out the procedures without such cases, and those about whose cases the administrator has decided.</summary>
@@ -97,7 +97,7 @@ public sealed class CorrectedVersions(
                 && note.Version <= lineage.OriginOf(to)?.Version
             );
 
-    /// <summary>A correction counts only if the version in force has taken it.</summary>
+    /// <summary>A correction counts only if the version in force contains its change.</summary>
     private async Task<ReleaseNote[]> CorrectionsAsync(
         Lineage lineage,
         DefinitionVersion from,

@@ -230,7 +230,7 @@ public sealed class UpdateQueries(
     private string NameOf(Lineage lineage, Language language) =>
         VersionInForce.Find(lineage.Procedure, referenceData.Current)?.Name.In(language) ?? lineage.Versions[0].Name;
 
-    /// <summary>The stored edition of the papers holds the rules that the program before this one shipped.</summary>
+    /// <summary>The stored edition of the papers holds the rules that the previous release shipped.</summary>
     private async Task<List<RuleUpdateView>> ChangedRulesAsync(DateOnly today, Language language)
     {
         if (editions.Current.Number == 0)

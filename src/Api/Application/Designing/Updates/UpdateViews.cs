@@ -9,7 +9,7 @@ public enum UpdateCause
     /// <summary>The update is in force, but the office's draft lacks it.</summary>
     Draft,
 
-    /// <summary>An earlier program put a shipped version in the place of the office's.</summary>
+    /// <summary>An earlier release replaced the office's version with a shipped one.</summary>
     Replaced,
 }
 

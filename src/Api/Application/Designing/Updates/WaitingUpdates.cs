@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Designing.Updates;
 /// <param name="IsMerged">the draft has both sides, and only needs to be published</param>
 internal sealed record WaitingUpdate(Lineage Lineage, UpdateCause Cause, DefinitionVersion Office, bool IsMerged);
 
-/// <summary>Finds the procedures in which a shipped version and the office's work have not been brought together.</summary>
+/// <summary>Finds the procedures in which a shipped version and the office's work have not been merged.</summary>
 [Singleton]
 public sealed class WaitingUpdates(
     ShippedVersionStore shipped,
@@ -17,7 +17,7 @@ public sealed class WaitingUpdates(
     VersionComparison comparison
 )
 {
-    /// <summary>By the id of a published version, which never changes.</summary>
+    /// <summary>A cache, keyed by the id of a published version. Published versions never change.</summary>
     private readonly ConcurrentDictionary<string, bool> hasOwnChanges = [];
 
     internal Task<Lineage[]> LineagesAsync(CancellationToken cancel) => shipped.LineagesAsync(cancel);

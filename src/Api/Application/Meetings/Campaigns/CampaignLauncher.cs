@@ -27,7 +27,7 @@ public sealed class CampaignLauncher(
     ILogger<CampaignLauncher> log
 ) : IDisposable
 {
-    // Cases in one commit while other users are writing. An official does not notice a wait for so few.
+    // Cases in one commit while other users are writing. A commit of this size is too short for an official to notice.
     private const int CaseBatchSizeWhenBusy = 25;
 
     // After a small commit, pause this many times as long as it took. Its database pages and garbage slow down the next request.
@@ -153,7 +153,7 @@ public sealed class CampaignLauncher(
             var began = Stopwatch.GetTimestamp();
             if (await pipeline.OpenAsync() is not var (count, plan))
                 return (opened, true);
-            // a launch that gets further each time is not what ends the host
+            // the launch makes progress, so earlier crashes must not count against it in the quarantine
             if (opened == 0 && count > 0)
                 await quarantine.ForgetAsync(WorkKind.Launches, KeyOf(campaign));
             opened += count;
@@ -199,7 +199,10 @@ public sealed class CampaignLauncher(
         };
     }
 
-    /// <summary>Ends the cases whose subjects were removed from the scope, even if somebody has work in them. Adopted ones go on.</summary>
+    /// <summary>
+    /// Ends the cases whose subjects were removed from the scope, even if somebody has work in them. Adopted cases
+    /// continue.
+    /// </summary>
     private async Task CloseRemovedAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         foreach (var (@case, ground) in await campaigns.LeavingAsync(campaign, cancel))

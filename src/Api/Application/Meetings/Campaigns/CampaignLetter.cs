@@ -43,7 +43,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         public IEnumerable<CampaignLetter> Letters => letters.Values;
 
         /// <param name="to">"handler", "head", or role@place, as in a reminder schedule</param>
-        /// <param name="organisation">of the cases</param>
+        /// <param name="organisation">the organisation of the cases</param>
         public void Add(IEnumerable<string> to, MilestoneLine line, OrganisationId organisation)
         {
             foreach (

@@ -535,7 +535,8 @@ public sealed class CampaignQueries(
             .OrderByDescending(unit => unit.Tally.Late)
             .ThenBy(unit => unit.Unit, TreePosition.OrderIn(context.Organisations, context.Today))
             .ToArray();
-        // a unit without units below it shows its sub-cases, and the cursor is theirs
+        // a unit without lower units shows its sub-cases instead, so the cursor belongs to that list and is only
+        // validated here
         if (ordered.Length == 0)
             Cursor.Read(cursor, SubCaseStore.CursorParts);
         else if (Cursor.ReadNumberAndText(cursor) is var (late, place) && TreePosition.Read(place) is { } last)

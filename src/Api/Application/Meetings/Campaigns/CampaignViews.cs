@@ -50,10 +50,10 @@ public sealed record ColumnView(
 
 /// <summary>The counts of a group of sub-cases.</summary>
 /// <param name="Share">the done share of the scope, truncated and never rounded: "0,57 %"</param>
-/// <param name="Reached">by the board's milestones</param>
+/// <param name="Reached">one count for each of the board's milestones</param>
 /// <param name="LateAt">by milestone: overdue, or reached late</param>
 /// <param name="Missed">by milestone: overdue and not reached</param>
-/// <param name="Results">by the board's results</param>
+/// <param name="Results">one count for each of the board's results</param>
 public sealed record CountsView(
     int Scope,
     int ScopeAtLaunch,
@@ -87,9 +87,9 @@ public sealed record CampaignUnitView(OrganisationReference Unit, CountsView Cou
 public sealed record ReasonView(string Id, string Words, int Count);
 
 /// <summary>The board of a campaign, limited to the viewer's units and those below them.</summary>
-/// <param name="Id">of the launching case</param>
+/// <param name="Id">the id of the launching case</param>
 /// <param name="State">preparing, opening, stopped, running or ended</param>
-/// <param name="Opened">of <paramref name="ToOpen"/> cases, while they are being opened</param>
+/// <param name="Opened">how many of the <paramref name="ToOpen"/> cases have been opened so far</param>
 /// <param name="At">when the figures were counted</param>
 /// <param name="Headline">"Đến 17 giờ ngày 15/04/2027: 20/3.494 … đạt 0,57 %"</param>
 /// <param name="ScopeWords">"Phạm vi lúc phát động 3.494, thêm 1, bớt 2, nay 3.493"; null while nothing has changed</param>
@@ -157,7 +157,7 @@ public sealed record BoardView(
 }
 
 /// <summary>Compares how many sub-cases should have reached a milestone by their own planned dates with how many have.</summary>
-/// <param name="Name">of the milestone</param>
+/// <param name="Name">the name of the milestone</param>
 /// <param name="Behind">how many fewer than planned have reached it by today; negative if more have</param>
 /// <param name="Points">the last weeks, and today</param>
 public sealed record PlanView(string Name, int Behind, IReadOnlyList<PlanPointView> Points);

@@ -20,7 +20,7 @@ public sealed class CaseAdoption(
     ReferenceDataCache referenceData
 )
 {
-    // An official does not notice a wait for so few.
+    // Cases in one commit. A commit of this size is too short for an official to notice.
     private const int BatchSize = 25;
 
     /// <summary>
@@ -74,7 +74,7 @@ public sealed class CaseAdoption(
                 ),
             ];
             var results = await runner.RunUnrelatedSkippingRefusedAsync(commands, cancel);
-            // a block has only running cases; a finished one is read from its entries
+            // a batch finds only running cases, so a finished case is run alone, which reads it from its entries
             foreach (var ((id, command), result) in commands.Zip(results))
                 if (result is RunResult.NotFound)
                     await runner.RunAsync(id, command, cancel: cancel);

@@ -7,7 +7,10 @@ using Procedures.Campaigns;
 
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
-/// <summary>Does what comes before a launch opens cases: it passes on moved milestones, stores the scope, and adopts existing cases.</summary>
+/// <summary>
+/// Prepares a launch before it opens cases: it sends moved milestones to the cases, stores the scope, and adopts
+/// existing cases.
+/// </summary>
 [Singleton]
 public sealed class LaunchPreparation(
     IDatabase database,
@@ -24,7 +27,7 @@ public sealed class LaunchPreparation(
     // Scope rows in one commit while other users are writing.
     private const int ScopeBatchSizeWhenBusy = 250;
 
-    /// <param name="batchSize">how many cases learn of a moved milestone in one commit</param>
+    /// <param name="batchSize">how many cases are updated with a moved milestone in one commit</param>
     internal async Task RunAsync(
         StoredCampaign campaign,
         Campaign definition,

@@ -12,7 +12,7 @@ public sealed class PlanQueries(SubCaseStore subCases)
     /// <summary>The number of past weeks in the chart.</summary>
     private const int WeeksShown = SubCaseStore.PlanDays - 1;
 
-    /// <param name="path">of the unit: "/1/12/"</param>
+    /// <param name="path">the unit's path: "/1/12/"</param>
     /// <returns>null if nothing was planned up to today, or if the workflow defines no plan</returns>
     public async Task<PlanView?> FindAsync(
         StoredCampaign campaign,

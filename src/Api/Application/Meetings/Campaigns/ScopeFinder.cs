@@ -28,7 +28,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
         || !reference.Name.StartsWith("subject.", StringComparison.Ordinal);
 
     /// <summary>Returns the organisation at the top of the campaign's scope.</summary>
-    /// <param name="organisation">of the launching case</param>
+    /// <param name="organisation">the organisation of the launching case</param>
     public static OrganisationId TopOf(
         Campaign campaign,
         OrganisationId organisation,

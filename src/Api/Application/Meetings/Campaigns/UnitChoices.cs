@@ -8,7 +8,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
 /// <summary>A filter of a list, with its options.</summary>
-/// <param name="Name">of the parameter</param>
+/// <param name="Name">the name of the query parameter</param>
 public sealed record ChoiceView(string Name, string Label, IReadOnlyList<OptionView> Options);
 
 internal static class UnitChoices

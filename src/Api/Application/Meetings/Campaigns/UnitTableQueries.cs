@@ -14,8 +14,8 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 [Singleton]
 public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, ReferenceDataCache referenceData)
 {
-    /// <param name="path">of the unit: "/1/12/"</param>
-    /// <returns>for each row the words of each column</returns>
+    /// <param name="path">the unit's path: "/1/12/"</param>
+    /// <returns>the text of each column, row by row</returns>
     public async Task<IReadOnlyList<IReadOnlyList<string>>> ReadAsync(
         Campaign campaign,
         IReadOnlyList<SubCaseRow> rows,

@@ -33,7 +33,10 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
             QueryValues.OneOf("only", only, Groups)
         );
 
-    /// <summary>An organisation may have no kind or area.</summary>
+    /// <summary>
+    /// The allowed values of "only". They include an empty kind and an empty area, because an organisation may have
+    /// none.
+    /// </summary>
     private static IEnumerable<string> Groups =>
         [
             .. OrganisationTypes.All.Select(type => $"{RatingFigures.ByLevel}:{type}"),
@@ -134,7 +137,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         return places.Sum(place => place.Count.UnderReview);
     }
 
-    /// <summary>Counts of one kind of rating in the places that the viewer sees, as the tree stands today.</summary>
+    /// <summary>Counts of one kind of rating in the places that the viewer sees, in today's tree.</summary>
     internal async Task<(string Path, RatingCount Count)[]> VisibleCountsAsync(
         RatingQuery query,
         int year,

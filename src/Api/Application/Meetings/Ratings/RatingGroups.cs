@@ -18,7 +18,7 @@ internal static class RatingGroups
         Groups = "rating.groups",
         Grades = "rating.grades";
 
-    /// <returns>none for a unit that decides no list of its own</returns>
+    /// <returns>an empty list for a unit that does not decide a rating list itself</returns>
     public static async Task<IReadOnlyList<GroupPlacesView>> ListAsync(
         RatingStore store,
         RatingQuery query,

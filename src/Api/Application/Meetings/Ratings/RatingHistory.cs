@@ -67,7 +67,9 @@ public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewCont
             ? [.. @case.Votes.Where(vote => !vote.Lapsed)]
             : [];
 
-    /// <summary>Whether the row's case was reopened afterwards. Its votes of today then belong to a later decision.</summary>
+    /// <summary>
+    /// Whether the row's case was reopened afterwards. Its current votes then belong to a later decision.
+    /// </summary>
     private static bool IsRedone(RatingHistoryRow row, RatingHistoryRow[] all) =>
         all.SkipWhile(earlier => earlier != row)
             .Where(later => later.Cause.Split('/')[0] == row.Cause.Split('/')[0])

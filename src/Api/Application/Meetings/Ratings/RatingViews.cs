@@ -10,10 +10,10 @@ public sealed record GradeView(string Id, string Name, bool IsGrade);
 /// <param name="Share">the share of those who are rated, truncated after two decimals; null if nobody is rated</param>
 public sealed record GradeCountView(int Count, string? Share, int Before, string? ShareBefore);
 
-/// <param name="Id">of an organisation, a kind, an area or a level</param>
-/// <param name="Unit">it has units below it</param>
+/// <param name="Id">the id of an organisation, a kind, an area or a level</param>
+/// <param name="Unit">whether it has units below it</param>
 /// <param name="Rated">how many have a grade</param>
-/// <param name="Grades">by the columns</param>
+/// <param name="Grades">one entry for each column</param>
 public sealed record RatingRowView(
     string Id,
     string Name,

@@ -17,7 +17,10 @@ namespace Procedures.Api.Application.Meetings.Sittings;
 /// <param name="Command">null if the item already has its result and its case gets no command</param>
 internal sealed record AgendaItemCommand(AgendaItem Item, CaseState? Case = null, CompleteWorkItem? Command = null)
 {
-    /// <summary>If the meeting is entered again after it has written this item: gives the item's case the new form.</summary>
+    /// <summary>
+    /// Copies the new form to the item's case. It is set only if the meeting is entered again after this item was
+    /// recorded.
+    /// </summary>
     public CorrectStep? FollowUp { get; init; }
 }
 
@@ -32,7 +35,7 @@ public sealed class AgendaItemCommands(
     ViewContexts views
 )
 {
-    /// <param name="sitting">with the entries of its items</param>
+    /// <param name="sitting">the sitting, with the entries of its items</param>
     /// <param name="form">the sitting's own form, as the engine has read it</param>
     /// <param name="typist">who has entered the results</param>
     /// <param name="passages">what the typist has written for the papers of the sitting</param>
@@ -84,7 +87,7 @@ public sealed class AgendaItemCommands(
         }
     }
 
-    /// <summary>Returns the commands by which restricted votes follow a sitting that is entered again.</summary>
+    /// <summary>Returns the commands that update the restricted votes when a sitting is entered again.</summary>
     internal async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
         Sitting sitting,
         JsonElement form,

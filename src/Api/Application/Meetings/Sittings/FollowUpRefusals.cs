@@ -3,12 +3,14 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Meetings.Sittings;
 
-/// <summary>Says why another record of a meeting cannot follow a correction, and what to do first.</summary>
+/// <summary>
+/// Says why a correction cannot be applied to another record of the same meeting, and what to do first.
+/// </summary>
 internal static class FollowUpRefusals
 {
     private const string Code = "correction-blocked";
 
-    /// <summary>Whether the step has no form that could follow, for example because its case was discarded.</summary>
+    /// <summary>Whether the step has no form to correct, for example because its case was discarded.</summary>
     public static bool MeansNoRecord(Refusal refusal) =>
         refusal.Code == CorrectionRights.CannotCorrect
         || refusal.Code == Refusal.CaseClosed.Code
@@ -43,7 +45,7 @@ internal static class FollowUpRefusals
             : blocked;
     }
 
-    /// <summary>Names all cases that cannot follow at once, so that nobody finds them one by one.</summary>
+    /// <summary>Combines the refusals, so that the user sees all blocking cases at once and not one by one.</summary>
     public static Refusal Join(Refusal? first, Refusal second) =>
         first is null
             ? second

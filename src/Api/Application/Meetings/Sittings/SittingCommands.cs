@@ -62,7 +62,7 @@ public sealed class SittingCommands(
     }
 
     /// <summary>Completes work in a sitting's case, and with it its agenda or its items.</summary>
-    /// <param name="alsoWrite">runs further commands of the same act</param>
+    /// <param name="alsoWrite">runs further commands in the same commit</param>
     internal async Task<CommandResult> CompleteAsync(
         Sitting sitting,
         WorkItem work,

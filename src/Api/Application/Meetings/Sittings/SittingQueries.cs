@@ -38,7 +38,7 @@ public sealed class SittingQueries(
             sitting.IsRecorded || sitting.Case.IsClosed
                 ? null
                 : votes.StillOpenIn(await votes.CasesOfAsync(sitting, seat));
-        // a case follows the correction of a name, which the stored item does not
+        // a corrected name changes in the case but not in the stored item, so read the current cases
         var current = await cases.StatesAsync(
             viewer.ForReads(),
             [.. sitting.Items.Select(item => item.Case).Distinct()]

@@ -7,8 +7,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Meetings.Sittings;
 
 /// <summary>A vote that is on an agenda, or may be put on one.</summary>
-/// <param name="Id">of its task</param>
-/// <param name="Number">of its case</param>
+/// <param name="Id">the id of its task</param>
+/// <param name="Number">the number of its case</param>
 /// <param name="Matter">the name of its procedure</param>
 public sealed record SittingItemView(WorkItemKey Id, string Number, string Matter, string Name)
 {
@@ -20,7 +20,7 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
     public string? Result { get; init; }
     public string? Note { get; init; }
 
-    /// <summary>As <see cref="ItemResult.Warning"/>.</summary>
+    /// <summary>What looks wrong in an item whose result is not recorded yet, such as the order of its dates.</summary>
     [JsonIgnore]
     public string? Warning { get; init; }
 
@@ -96,7 +96,7 @@ public sealed record SittingFormView(string Body, JsonElement? Typed)
 public sealed record MeetingPartView(CaseId Case, string Step, string Words, string Name);
 
 /// <summary>One item in the form of the result.</summary>
-/// <param name="Way">one of <see cref="ItemTreatments"/></param>
+/// <param name="Way">how the sitting treats the item: one of <see cref="ItemTreatments"/></param>
 public sealed record ItemFormView(SittingItemView Item, string Way)
 {
     public bool FitsBlock { get; init; }

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Operation.Demo;
 
-/// <summary>What the demo bar shows a case as waiting for.</summary>
+/// <summary>What a case is waiting for, as the demo bar shows it.</summary>
 public enum DemoWait
 {
     Viewer,
@@ -16,6 +16,7 @@ public enum DemoWait
     Ended,
 }
 
+/// <param name="Seat">the account with which the visitor can continue the case</param>
 public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoLogin? Seat = null);
 
 /// <summary>Shows a visitor of the demo who acts next in a case. It names only work that the visitor may see.</summary>

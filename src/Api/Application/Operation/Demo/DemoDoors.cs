@@ -29,7 +29,7 @@ public enum DemoDoor
 public sealed record DemoShowcase(DemoDoor Door, string Procedure, OrganisationId Cell, string? Subject = null);
 
 /// <summary>The account and the current step to which a button leads.</summary>
-/// <param name="Seat">null if none of the people who could continue has an account</param>
+/// <param name="Seat">the account to sign in with; null if none of the people who could continue has one</param>
 public sealed record DemoDoorView(DemoDoor Door, DemoLogin? Seat)
 {
     /// <summary>Null: no case waits, so the door leads to a new one.</summary>
@@ -111,7 +111,10 @@ public sealed class DemoDoors(
         };
     }
 
-    /// <summary>A procedure that is switched off leads to the administrator, who can switch it on.</summary>
+    /// <summary>
+    /// Finds somebody who can start the procedure. If it is switched off, finds the administrator, who can switch it
+    /// on.
+    /// </summary>
     private Task<DemoLogin?> StarterAsync(DemoShowcase showcase, Language language)
     {
         var current = referenceData.Current;

@@ -7,7 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Operation.Demo;
 
 /// <summary>An account with which a visitor of the demo continues, and the page that opens.</summary>
-/// <param name="Post">as a sentence names it: "cell secretary"</param>
+/// <param name="Post">the name of the post in lower case, for use in a sentence: "cell secretary"</param>
 public sealed record DemoLogin(string UserName, string Name, string Post, string Address)
 {
     /// <summary>The case that the demo bar follows from here on.</summary>

@@ -2,7 +2,9 @@ using Procedures.Api.Application.Rules;
 
 namespace Procedures.Api.Application.Operation.Health;
 
-/// <summary>Asks for the acceptance of assumed values that are in use without one, as after an upgrade.</summary>
+/// <summary>
+/// Checks that somebody has accepted every assumed value in use. An upgrade can bring values that nobody has accepted.
+/// </summary>
 public sealed class AssumptionChecks(Assumptions assumptions) : IHealthChecks
 {
     public const string Id = "assumptions";

@@ -10,7 +10,7 @@ public enum Urgency
 
 /// <summary>The result of one check of the installation.</summary>
 /// <param name="Id">its name in metrics and in the output of the command; it never changes</param>
-/// <param name="State">one line without a full stop</param>
+/// <param name="State">what the check found, in one line without a full stop</param>
 public sealed record HealthFinding(string Id, Urgency Urgency, Text State)
 {
     /// <summary>What to do, in sentences. Only a failed check has it.</summary>

@@ -33,7 +33,7 @@ public sealed class HealthWatch(
         await store.SaveAsync(failed.Select(KeyOf), newlyFailed.Length > 0 ? await MailsAsync(newlyFailed) : []);
     }
 
-    /// <summary>A check that becomes more urgent is reported again.</summary>
+    /// <summary>The key includes the urgency, so a check that becomes more urgent is reported again.</summary>
     private static string KeyOf(HealthFinding check) => $"{check.Id}:{(int)check.Urgency}";
 
     private async Task<Call[]> MailsAsync(HealthFinding[] newlyFailed)
@@ -45,7 +45,7 @@ public sealed class HealthWatch(
             account.Enabled
         );
         var content = new HealthMail([.. newlyFailed.Select(check => new HealthMailLine(check.State, check.Remedy))]);
-        // the day is in the key, so a check that comes and goes sends one email a day
+        // the day is in the key, so a check that fails and recovers repeatedly sends one email a day
         var key = $"{MailKinds.Health}/{clock.Today:O}/{string.Join(',', newlyFailed.Select(KeyOf))}";
         return
         [

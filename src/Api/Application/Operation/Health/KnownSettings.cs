@@ -12,7 +12,9 @@ public sealed record UnknownSetting(string Key, string Nearest);
 /// <summary>The keys that the program reads. A misspelt key would leave encryption or the second factor off without a warning.</summary>
 public static class KnownSettings
 {
-    /// <summary>A key outside our sections is ours only if it is this close to a known one.</summary>
+    /// <summary>
+    /// A key outside our sections is reported only if it differs from a known key by at most this many characters.
+    /// </summary>
     private const int MaxTypos = 2;
 
     private const string UnboundKeys = """

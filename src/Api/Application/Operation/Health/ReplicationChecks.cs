@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Application.Operation.Health;
 
-/// <summary>Checks that the standby, if there is one, has every commit that was reported.</summary>
+/// <summary>Checks that the standby, if there is one, has every commit that was reported as saved.</summary>
 internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
 {
     private const string Id = "replication";

@@ -38,7 +38,9 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
         );
     }
 
-    /// <summary>A name server that does not answer says nothing about the record.</summary>
+    /// <summary>
+    /// Runs one check. If the name server does not answer, the record is reported as not checked, not as missing.
+    /// </summary>
     private static async Task<HealthFinding> CheckAsync(
         string id,
         string domain,
@@ -97,7 +99,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
 
     private async Task<HealthFinding> CheckDkimAsync(string domain)
     {
-        // DNS cannot list a domain's keys
+        // DNS cannot list a domain's DKIM keys, so we need the selector to find the key
         if (string.IsNullOrEmpty(Smtp.DkimSelector))
             return HealthFinding.Fine(
                 Dkim,
@@ -136,7 +138,9 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
         return Failed(Dmarc, new($"{domain} chưa có chính sách DMARC", $"{domain} has no DMARC policy"), remedy);
     }
 
-    /// <summary>A domain without a policy of its own has that of a parent. The top-level domain is left out.</summary>
+    /// <summary>
+    /// A domain without its own DMARC policy inherits a parent's policy. The top-level domain is left out.
+    /// </summary>
     private static IEnumerable<string> WithParents(string domain)
     {
         var labels = domain.Split('.');

@@ -13,7 +13,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
     private const string Settings = "settings";
     private const int DefaultLeastFreeMegabytes = 100;
 
-    /// <summary>The check warns while there is still time: at this multiple of the space at which the host stops.</summary>
+    /// <summary>The check warns early: when the free space falls below this multiple of the minimum.</summary>
     private const int WarningFactor = 20;
 
     private static readonly TimeSpan MaxWatchAge = 3 * HealthWatch.Interval;

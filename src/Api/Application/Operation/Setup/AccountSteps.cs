@@ -17,7 +17,10 @@ public sealed class AccountSteps(
     GapQueries gaps
 )
 {
-    /// <summary>Each account that is created after they have chosen a password needs one of them.</summary>
+    /// <summary>
+    /// The step for the two approvers. Once they have chosen a password, the two-person rule applies, and each new
+    /// account needs one of them.
+    /// </summary>
     internal async Task<SetupStepView> ApproversAsync(ViewContext context)
     {
         var approvers = await rule.OfficeApproversAsync();
@@ -57,7 +60,7 @@ public sealed class AccountSteps(
         );
     }
 
-    /// <summary>Names those who still have a one-time password. Null if accounts are missing too.</summary>
+    /// <summary>Names the approvers who still have a one-time password. Null if accounts are missing too.</summary>
     private async Task<string?> WithoutPasswordAsync(IEnumerable<Position> posts, int active)
     {
         var given = await accounts.ListByPeopleAsync([.. posts.Select(post => post.Person)]);

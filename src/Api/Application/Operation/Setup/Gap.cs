@@ -16,7 +16,9 @@ internal sealed record GapKind(string Id, Text Action, bool Blocks = true)
     public static readonly GapKind Account = new("account", new("Cấp tài khoản", "Create the accounts"));
     public static readonly GapKind Address = new("address", new("Ghi địa chỉ thư", "Enter the addresses"));
 
-    /// <summary>Ordinary work goes on, and accounts are confirmed after the rollout. So it holds up no setup.</summary>
+    /// <summary>
+    /// Ordinary work goes on, and accounts are confirmed after the rollout. So this gap does not block the setup.
+    /// </summary>
     public static readonly GapKind Confirmation = new(
         GapView.Confirmation,
         new("Nhờ xác nhận tài khoản", "Have the accounts confirmed"),

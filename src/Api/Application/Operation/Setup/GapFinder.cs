@@ -20,7 +20,7 @@ internal sealed class GapFinder(
 
     private readonly OrganisationDirectory directory = referenceData.Directory;
 
-    /// <summary>Those that block come first.</summary>
+    /// <summary>Returns every gap. Those that block cases come first.</summary>
     public Gap[] All()
     {
         var posts = needs
@@ -103,7 +103,9 @@ internal sealed class GapFinder(
         );
     }
 
-    /// <summary>It follows from the procedures in use, so it does not tell whether a restricted task is waiting.</summary>
+    /// <summary>
+    /// This gap is computed from the procedures in use, so it does not reveal whether a restricted task is waiting.
+    /// </summary>
     private IEnumerable<Gap> Confirmations(NeededPost[] posts) =>
         ByUnit(
             GapKind.Confirmation,
@@ -156,7 +158,7 @@ internal sealed class GapFinder(
     /// <param name="Holders">who would get its work</param>
     private sealed record NeededPost(OrganisationId Organisation, string Role, ImmutableArray<Holder> Holders)
     {
-        /// <summary>Work that finds no official waits with the administrator.</summary>
+        /// <summary>No official would get the work. Such work is assigned to the administrator.</summary>
         public bool HasNobody => Holders.All(holder => holder.Role == Roles.Administrator);
     }
 }

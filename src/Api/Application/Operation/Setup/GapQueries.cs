@@ -46,7 +46,10 @@ public sealed class GapQueries(ReferenceDataCache referenceData, AccountStore ac
         return ViewsOf(await FindAsync(NeedsOf(isChosen, current, day), current, day), language);
     }
 
-    /// <summary>Requests are in use everywhere, also in units that have not begun, so they cause no gap.</summary>
+    /// <summary>
+    /// Leaves out the procedures for requests. They are in use everywhere, even in units that have not started yet, so
+    /// they cause no gap.
+    /// </summary>
     private static UnitNeeds NeedsOf(
         Func<Definition, OrganisationId, bool> isChosen,
         ReferenceData current,

@@ -8,7 +8,9 @@ namespace Procedures.Api.Application.Operation.Setup;
 [Singleton]
 public sealed class GroupAssumptions(ReferenceDataCache referenceData, DefinitionStore definitions)
 {
-    /// <summary>Returns, by procedure, the values in force that it names and that nobody has confirmed.</summary>
+    /// <summary>
+    /// Returns, for each procedure of the group, the rule values in force that it uses and that nobody has confirmed.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, RuleValue[]>> ListAsync(Topic group, DateOnly today)
     {
         var assumed = referenceData

@@ -17,11 +17,11 @@ public enum OfficeKind
     Standalone,
 }
 
-/// <summary>Records that one committee uses the system alone, and that its province has joined.</summary>
+/// <summary>Records that one committee uses the system alone, or that its province has joined later.</summary>
 [Singleton]
 public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache referenceData, TwoPersonRule rule)
 {
-    /// <summary>The code of the province until somebody enters its own.</summary>
+    /// <summary>The code of the province until somebody enters the real one.</summary>
     public const string PlaceholderCode = "000";
 
     private static readonly Refusal AlreadyChosen = new(
@@ -60,7 +60,7 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
             return Refusal.Invalid("province", "Đề nghị ghi tên tỉnh, thành phố.", "Enter the name of your province.");
 
         var founding = Founding(OfficeNames.OfCommittee(name), board, directory);
-        // the committee comes last: if it is refused, setup is still at its first question
+        // create the committee last: if that is refused, the setup still asks its first question
         var refusal = await NameProvinceAsync(by, OfficeNames.OfProvince(province), directory);
         return refusal ?? (await register.DoAsync(by, founding)).Refusal;
     }

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
-/// <summary>The states of a table cell in the switchboard: one group of procedures at one unit.</summary>
+/// <summary>The states of a cell in the rollout table: one group of procedures at one unit.</summary>
 public static class RolloutStates
 {
     public const string Off = "off",
@@ -23,9 +23,9 @@ public static class RolloutStates
 /// <param name="LaterUnits">units that are founded later get the same state</param>
 public sealed record RolloutCell(string Group, IReadOnlyList<int>? Units = null, bool LaterUnits = false);
 
-/// <summary>Gives some cells of the switchboard one state.</summary>
+/// <summary>Gives some cells of the rollout table the same state.</summary>
 /// <param name="To">off, from or on</param>
-/// <param name="Day">the first day, for the state "from"</param>
+/// <param name="Day">the start date, for the state "from"</param>
 /// <param name="FromNextPeriod">a month, quarter, year or round that has begun gets no case</param>
 /// <param name="RestOff">all other cells are switched off</param>
 /// <param name="Accept">the ids of the preview's assumed values that the caller has read and accepts</param>
@@ -46,7 +46,7 @@ public sealed record RolloutChange(
     internal Refusal? Check(OrganisationDirectory directory, DateOnly today) =>
         CheckCells(directory, today) ?? CheckState(today);
 
-    /// <summary>The state as a switch. The change must have passed its check.</summary>
+    /// <summary>Converts the requested state to a switch. The change must have passed its check.</summary>
     internal UnitSwitch SwitchOn(DateOnly today) =>
         To switch
         {

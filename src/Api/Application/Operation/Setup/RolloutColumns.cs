@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
-/// <summary>Sorts the units into the columns of the switchboard, and names each column.</summary>
+/// <summary>Sorts the units into the columns of the rollout table, and names each column.</summary>
 internal sealed class RolloutColumns(
     ReferenceData current,
     RolloutGroupView[] groups,
@@ -11,7 +11,10 @@ internal sealed class RolloutColumns(
     Language language
 )
 {
-    /// <summary>Returns the province's own column, then the units that are set apart, then the others with the smallest column first.</summary>
+    /// <summary>
+    /// Returns the province's own column, then the units that are to be shown separately, then the others with the
+    /// smallest column first.
+    /// </summary>
     /// <param name="units">the province's own offices come first</param>
     public RolloutColumnView[] Build(IReadOnlyList<RolloutUnit> units, IReadOnlyCollection<int> apart)
     {

@@ -15,8 +15,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>
-/// Changes the switchboard and the first days. No change lets anybody read more, so it needs no second person. A restricted procedure
-/// still needs its order (<see cref="SwitchCommands"/>).
+/// Changes the rollout and the start dates. No change lets anybody read more, so it needs no second person. A
+/// restricted procedure still needs its order (<see cref="SwitchCommands"/>).
 /// </summary>
 [Singleton]
 public sealed class RolloutCommands(
@@ -85,7 +85,7 @@ public sealed class RolloutCommands(
         Instant now
     )
     {
-        // Another administrator may be changing the switchboard. Wait for them, and then read it.
+        // Another administrator may be changing the rollout. Wait for them, and then read it.
         await AuditLog.LockAsync(transaction);
         var board = RolloutSwitches.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();

@@ -6,7 +6,9 @@ namespace Procedures.Api.Application.Operation.Setup;
 /// <summary>What a change does to one group.</summary>
 internal sealed record GroupChange(Topic Group, OrganisationId[] Units, bool LaterUnits, UnitSwitch To);
 
-/// <summary>Works out the switchboard and the first days after a change. The preview and the act use the same plan.</summary>
+/// <summary>
+/// Works out the rollout and the start dates after a change. The preview and the command use the same plan.
+/// </summary>
 internal sealed class RolloutPlan
 {
     private readonly ReferenceData before;
@@ -34,10 +36,12 @@ internal sealed class RolloutPlan
             Apply(move);
     }
 
-    /// <summary>The moves that change something.</summary>
+    /// <summary>The requested changes, without those that have no effect.</summary>
     public IReadOnlyList<GroupChange> Moves => moves;
 
-    /// <summary>The first days that change, by procedure. Null: it opens nothing automatically any more.</summary>
+    /// <summary>
+    /// The start dates that change, by procedure. Null: the procedure no longer opens cases automatically.
+    /// </summary>
     public IReadOnlyDictionary<string, FirstDay?> ChangedFirstDays => changedFirstDays;
 
     /// <summary>By procedure, the start date for only those units that this change switches on.</summary>
@@ -84,7 +88,7 @@ internal sealed class RolloutPlan
         moves.Add(move);
     }
 
-    /// <returns>whether the procedure's first days have changed</returns>
+    /// <returns>whether the procedure's start dates have changed</returns>
     private bool MoveFirstDay(Definition definition, GroupChange move)
     {
         var old = firstDays.GetValueOrDefault(definition.Id);
@@ -104,7 +108,7 @@ internal sealed class RolloutPlan
         firstDays = moved is null ? firstDays.Remove(definition.Id) : firstDays.SetItem(definition.Id, moved);
         return true;
 
-        // A unit that already opens these cases keeps its first day, and so keeps the running period.
+        // A unit that already opens these cases keeps its start date, and so keeps the running period.
         bool IsAlreadyOpening(OrganisationId unit) =>
             move.To == UnitSwitch.On
             && before.InUse.IsInUse(definition.Id, unit, today)
@@ -118,7 +122,8 @@ internal sealed class RolloutPlan
             FromNextPeriod = fromNextPeriod,
             OpensEarlierPlans = opensAtOnce,
         };
-        // Pilots cannot name later units, and the province as a pilot would mean all units.
+        // A list of pilot units cannot include units that are founded later, and the province in that list would mean
+        // all units. In both cases, list the exceptions instead.
         return move.LaterUnits || units.Contains(before.Directory.Root)
             ? firstDay with
             {

@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
-/// <summary>Says what a change of the switchboard would do. It writes nothing.</summary>
+/// <summary>Says what a change of the rollout would do. It writes nothing.</summary>
 [Singleton]
 public sealed class RolloutPreviews(
     ReferenceDataCache referenceData,

@@ -6,7 +6,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
-/// <summary>Reads the switchboard. Units whose cells are all alike share a column, so 135 communes need few columns.</summary>
+/// <summary>
+/// Reads the rollout table. Units with the same states share a column, so 135 communes need few columns.
+/// </summary>
 [Singleton]
 public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock clock)
 {
@@ -22,7 +24,8 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
             .. RolloutPlan.GroupsOf(current.Definitions).Select(group => GroupOf(group, current.Definitions, language)),
         ];
         var columns = new RolloutColumns(current, groups, clock.Today, language);
-        // no campaign comes from above, so a standalone committee needs the ratings to launch its own
+        // a standalone committee gets no campaign from the province, so it needs the rating procedures to launch its
+        // own
         if (Standalone is not null)
             groups = Array.ConvertAll(groups, group =>
                 group.Id == Topic.Ratings.Id ? group with { IsInFirstSet = true } : group

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Rules;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
-/// <summary>The switchboard: groups of procedures by units.</summary>
+/// <summary>The rollout table: which unit uses which group of procedures.</summary>
 /// <param name="IsNew">nobody has chosen anything yet, so the first set is offered</param>
 public sealed record RolloutView(
     bool IsNew,
@@ -21,7 +21,7 @@ public sealed record RolloutGroupView(
 /// <param name="AwaitsOrder">it is off everywhere until an order switches it on</param>
 public sealed record RolloutProcedureView(string Id, string Name, bool OpensByItself, bool AwaitsOrder);
 
-/// <summary>Units whose cells are all alike.</summary>
+/// <summary>Units that have the same state for every group.</summary>
 /// <param name="LaterUnits">units that are founded later will join this column</param>
 /// <param name="Cells">one for each group, in the order of the groups</param>
 public sealed record RolloutColumnView(
@@ -32,15 +32,16 @@ public sealed record RolloutColumnView(
 );
 
 /// <param name="State">off, from or on</param>
-/// <param name="LacksFirstDay">a procedure of the group could open cases automatically, but has no first day here yet</param>
+/// <param name="LacksFirstDay">a procedure of the group could open cases automatically, but has no start date here
+/// yet</param>
 public sealed record RolloutCellView(string Group, string State, DateOnly? From, bool LacksFirstDay);
 
 /// <summary>A unit that has its own switches.</summary>
 public sealed record RolloutUnit(int Id, string Name);
 
-/// <summary>What a change of the switchboard would do. Restricted cases are in no count.</summary>
-/// <param name="Changes">false: everything is as the change wants it</param>
-/// <param name="Starts">what is in use from the first day on; null: nothing is switched on</param>
+/// <summary>What a change of the rollout would do. Restricted cases are not counted.</summary>
+/// <param name="Changes">false: the rollout is already as requested</param>
+/// <param name="Starts">what is in use from the start date on; null: nothing is switched on</param>
 /// <param name="Stops">what is in use today and would no longer be; null: nothing stops</param>
 public sealed record RolloutPreviewView(bool Changes, RolloutStartView? Starts, RolloutStopView? Stops);
 

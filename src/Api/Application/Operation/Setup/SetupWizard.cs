@@ -153,7 +153,9 @@ public sealed class SetupWizard(
     private static SetupStepView Completed(string id, string name, string state) =>
         new(id, name, state, Done: true, Address: null, Button: null, Minutes: null);
 
-    /// <summary>An office may begin with one commune, so the step is done once any cell has both values.</summary>
+    /// <summary>
+    /// An office may begin with one commune, so the step is done once any cell has a meeting day and a term.
+    /// </summary>
     private async Task<SetupStepView> CellsAsync(ViewContext context)
     {
         var tree = context.Organisations;

@@ -8,12 +8,14 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>What the administrator has entered for one post.</summary>
-/// <param name="Key">its fields are called "name-KEY" and "email-KEY"</param>
+/// <param name="Key">identifies the row in the form, whose fields are called "name-KEY" and "email-KEY"</param>
 /// <param name="Post">if the name matches several people, its person is the one whom the user chose</param>
 /// <param name="Name">null if the form has proposed the person</param>
 public sealed record StaffingEntry(string Key, PostHolder Post, string? Name);
 
-/// <summary>Finds the people whose names were typed, and gives them posts, accounts and addresses in one act.</summary>
+/// <summary>
+/// Finds the people whose names were typed, and gives them posts, accounts and email addresses in one operation.
+/// </summary>
 [Singleton]
 public sealed class StaffingCommands(
     ChoiceQueries search,

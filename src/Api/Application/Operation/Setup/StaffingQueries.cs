@@ -33,7 +33,7 @@ public sealed record StaffingGroup(
     IReadOnlyList<Choice> Members
 );
 
-/// <param name="Open">its posts that lack a holder or an account</param>
+/// <param name="Open">the number of its posts that lack a holder or an account</param>
 public sealed record StaffedUnit(int Id, string Name, int Open);
 
 /// <summary>Lists the posts of a commune and of all organisations below it, for administrators.</summary>
@@ -64,7 +64,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
 
     /// <summary>
     /// Proposes the first day of the new posts. A unit's first officials were in office before the system came, so it is the first day of
-    /// the term, or null if that is unknown. Later it is today.
+    /// the term, or null if that is unknown. Once the unit has officials, it is today.
     /// </summary>
     public DateOnly? ProposeFirstDay(Viewer viewer, OrganisationId unit)
     {

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
-/// <param name="Answer">the mail server's own words</param>
+/// <param name="Answer">the mail server's reply, unchanged</param>
 public sealed record MailTrialView(string Address, bool Sent, string Answer);
 
 /// <summary>Sends a test email to the administrator's own address.</summary>

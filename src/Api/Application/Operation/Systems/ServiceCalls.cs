@@ -11,8 +11,8 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Operation.Systems;
 
-/// <param name="Message">the id of the message that asked</param>
-/// <param name="Fields">the form of the step</param>
+/// <param name="Message">the id of the message that this request answers</param>
+/// <param name="Fields">the values for the step's form</param>
 public sealed record ServiceAnswerRequest([Required] string? Message, JsonElement? Fields);
 
 /// <param name="Repeated">the same answer was accepted before, and nothing was done again</param>
@@ -55,7 +55,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
         );
     }
 
-    /// <param name="isSignedWith">whether the request bears the signature of this secret</param>
+    /// <param name="isSignedWith">tests whether the request is signed with a given secret</param>
     public async Task<Result<ServiceAnswerView>> AnswerAsync(
         ServiceAccount account,
         ServiceAnswerRequest request,

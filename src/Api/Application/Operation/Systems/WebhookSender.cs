@@ -67,7 +67,10 @@ public sealed class WebhookSender(
         }
     }
 
-    /// <summary>The longer of our pause and the receiver's. Null when no attempt is left.</summary>
+    /// <summary>
+    /// The longer of our backoff and the receiver's Retry-After, up to the maximum pause. Null if the message is not to
+    /// be tried again.
+    /// </summary>
     private static TimeSpan? PauseAfter(Fault fault, int attempts)
     {
         if (!fault.IsTransient || OutboxRetry.After(attempts) is not { } backoff)

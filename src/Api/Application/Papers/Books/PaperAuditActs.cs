@@ -2,7 +2,7 @@ using Procedures.Api.Application.Shared.Auditing;
 
 namespace Procedures.Api.Application.Papers.Books;
 
-/// <summary>The acts of the audit log on registers of papers.</summary>
+/// <summary>The actions on paper registers that the audit log records.</summary>
 internal static class PaperAuditActs
 {
     public static readonly AuditAct Noted = Act(

@@ -85,7 +85,10 @@ internal sealed class PaperBookEdit(
             : null;
     }
 
-    /// <summary>Why the book gives no number until it is told its last one; null if it knows that.</summary>
+    /// <summary>
+    /// After a restore, a book gives no number until somebody confirms its last issued number. Returns that refusal, or
+    /// null if no confirmation is needed.
+    /// </summary>
     public Task<Refusal?> UnconfirmedAsync() => UnconfirmedBooks.RefusalOfAsync(session.ReadAsync, ledger.Book);
 
     public void Add(IEnumerable<Call> more) => calls.AddRange(more);

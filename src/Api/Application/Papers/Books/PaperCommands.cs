@@ -24,8 +24,8 @@ namespace Procedures.Api.Application.Papers.Books;
 /// </summary>
 /// <remarks>
 /// A paper cannot be cancelled once it has changed the register, or somebody has been notified of it or has acted
-/// on it. A step can replace a reserved number only if the user has typed that number. Verify compares only the
-/// columns that come from entries; the audit log covers the others.
+/// on it. A step can replace a reserved number only if the user has typed that number. Verification compares only the
+/// columns that come from the cases' histories; the audit log covers the others.
 /// </remarks>
 [Singleton]
 public sealed partial class PaperCommands(
@@ -39,12 +39,14 @@ public sealed partial class PaperCommands(
     CaseClock clock
 )
 {
-    /// <summary>For how long a number is held: a rule value.</summary>
+    /// <summary>The id of the rule value that says for how long a number is held.</summary>
     public const string HoldRule = "papers.hold";
 
     private const int MaxTries = 12;
 
-    /// <summary>More than this since a backup is a typing mistake.</summary>
+    /// <summary>
+    /// The most numbers that can have been issued since a backup. A larger jump is treated as a typing mistake.
+    /// </summary>
     private const int MaxLostNumbers = 2000;
 
     private static readonly Refusal NumberedNationally = new(

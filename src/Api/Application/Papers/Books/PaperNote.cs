@@ -81,7 +81,7 @@ public sealed record PaperNote(
 /// </summary>
 public sealed record PaperCorrection(string? About, string? Recipients, string? KeptAt, string? Reason);
 
-/// <summary>What people write into a line of a register.</summary>
+/// <summary>Checks and tidies the text that people type into a line of a register.</summary>
 internal static class PaperLineInput
 {
     private const int MaxTextLength = 500;

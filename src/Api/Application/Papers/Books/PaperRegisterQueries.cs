@@ -14,7 +14,8 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Application.Papers.Books;
 
-/// <param name="Organisation">whose register; null: that of the reader's highest post</param>
+/// <param name="Organisation">the issuer whose register is read; null: the organisation of the reader's highest
+/// post</param>
 /// <param name="Book">null: the book for papers dated today</param>
 public sealed record PaperQuery(
     int? Organisation = null,
@@ -107,10 +108,12 @@ public sealed class PaperRegisterQueries(
                 .Distinct(),
         ];
 
-    /// <summary>Whether a restore has asked the books for their last numbers.</summary>
+    /// <summary>Whether a restore has marked the books as needing a confirmation of their last numbers.</summary>
     public Task<bool> AsksLastNumbersAsync() => UnconfirmedBooks.WereAskedAsync(Read);
 
-    /// <summary>The books that wait for their last number: the shown one, and the issuer's open ones.</summary>
+    /// <summary>
+    /// Of the shown book and the issuer's open books, returns those whose last number still needs to be confirmed.
+    /// </summary>
     public async Task<IReadOnlyList<PaperBook>> UnconfirmedAsync(PaperBook shown)
     {
         if (!await AsksLastNumbersAsync())

@@ -59,7 +59,7 @@ public sealed record PaperLineView(
 /// <summary>A book with a page of its numbers, the latest first.</summary>
 /// <param name="NextNumber">the number that the next paper would get now</param>
 /// <param name="Gaps">numbers that nobody has accounted for</param>
-/// <param name="InAll">"Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19."</param>
+/// <param name="InAll">a summary of the book: "Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19."</param>
 /// <param name="Next">cursor of the next page; null on the last</param>
 public sealed record PaperBookPage(
     PaperIssuerView Issuer,

@@ -2,7 +2,6 @@ using Procedures.Api.Application.Cases.Guards;
 using Procedures.Api.Application.Papers.Signing;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
-using Procedures.Api.Storage.Papers.Signing;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Issuing;
@@ -24,7 +23,7 @@ public sealed class IssueCommands(
     );
 
     private static readonly Refusal NumberByHand = new(
-        ApprovalState.NumberByHand.ToId(),
+        "number-by-hand",
         ApprovalStates.TypeTheNumber.Vi,
         ApprovalStates.TypeTheNumber.En
     );

@@ -24,7 +24,8 @@ public sealed class IssueQueries(
 {
     private const string FileTitle = "Văn bản đã ban hành";
 
-    /// <param name="only">ids of cases, in the order wanted; if empty, all papers that the viewer holds</param>
+    /// <param name="only">ids of cases, in the order wanted; if empty, all papers that are assigned to the
+    /// viewer</param>
     public async Task<WaitingPapersView> WaitingAsync(Viewer viewer, IReadOnlyList<Guid> only, Language language)
     {
         var held = await waiting.AssignedToAsync(viewer);

@@ -4,7 +4,7 @@ using Procedures.Api.Application.Shared.Viewing;
 namespace Procedures.Api.Application.Papers.Issuing;
 
 /// <summary>A paper that the viewer has to issue.</summary>
-/// <param name="Id">of its task</param>
+/// <param name="Id">the id of its task</param>
 public sealed record WaitingPaperView(string Id, string CaseNumber, string Name, string Subject)
 {
     /// <summary>What must first be fixed on the step's own page; null if nothing.</summary>
@@ -32,10 +32,16 @@ public sealed record WaitingPapersView(IReadOnlyList<WaitingPaperView> Items, in
 
 public sealed record NumberedPaperView(string Case, string Subject, PaperView Paper)
 {
-    /// <summary>The blanks that nobody filled or chose to leave. Only the answer to the issue has them.</summary>
+    /// <summary>
+    /// The blanks that nobody filled or chose to leave. Only the response to the request that issues the paper has
+    /// them.
+    /// </summary>
     public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
 
-    /// <summary>The reworded passages that lack a value of the case. Only the answer to the issue has them.</summary>
+    /// <summary>
+    /// The reworded passages that lack a value of the case. Only the response to the request that issues the paper has
+    /// them.
+    /// </summary>
     public IReadOnlyList<OmissionView> Omissions { get; init; } = [];
 }
 

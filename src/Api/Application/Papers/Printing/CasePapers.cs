@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>A paper of a case: issued with a number, or printed from what a step or an interrupt recorded.</summary>
 /// <param name="Id">the step that made the paper and its number within that step: "cell-vote-1". It reveals nothing else about the case</param>
-/// <param name="Entry">the number of that entry; the paper shows what was known then</param>
+/// <param name="Entry">the number of the history entry that made the paper; the paper shows what was known then</param>
 /// <param name="Number">null if the paper has no number from a register</param>
 /// <param name="LapsedOn">the day on which the round that made it was repeated, or an outcome voided it</param>
 /// <param name="Row">its row, if the step issues one paper for each row</param>
@@ -35,10 +35,13 @@ public sealed record CasePaper(
     /// <summary>Its place in the number sequence of a congress; null for other papers, and for one that the register numbers.</summary>
     public int? CongressSerial { get; init; }
 
-    /// <summary>A numbered paper is corrected by a paper with a number of its own instead.</summary>
+    /// <summary>
+    /// Whether the paper is corrected by a correction sheet. A numbered paper is corrected by another numbered paper
+    /// instead.
+    /// </summary>
     internal bool TakesCorrectionSheet => Number is null && !Definition.List;
 
-    /// <summary>Whether a correction of a person in the register can give it a sheet.</summary>
+    /// <summary>Whether the paper gets a correction sheet when a person is corrected in the register.</summary>
     internal bool TakesRegisterSheet => TakesCorrectionSheet && Correction is null;
 
     /// <summary>What a paper that corrects this one is called, and how it is printed.</summary>
@@ -61,7 +64,7 @@ public sealed record CasePaper(
 /// <summary>What a correcting paper is about: a corrected step or person, or an issued paper's wording.</summary>
 public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorrected? Step, PaperAmendment? Amendment)
 {
-    /// <summary>The results of a meeting's votes that the same act has changed, and their entry.</summary>
+    /// <summary>The results of a meeting's votes that the same action has corrected, and their entry.</summary>
     internal (int Entry, StepCorrected Step)? Joined { get; init; }
 
     /// <summary>The details of people that the register has corrected. No entry of the case records them.</summary>
@@ -154,7 +157,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                     case CaseRewound rewound:
                         Lapse(entry.On, paper => IsVoidedBy(rewound, paper));
                         break;
-                    // taking back undoes both the step's papers and the lapse of the papers that they replaced
+                    // an undo reverses both the step's papers and the lapse of the papers that they replaced
                     case TakenBack takenBack:
                         papers = papersAfterEntry.GetValueOrDefault(takenBack.Before.Version, papers);
                         break;
@@ -243,7 +246,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     }
 
     /// <summary>
-    /// One act gives the minutes one sheet, even if it corrects both the meeting and the results of its votes.
+    /// One action adds one correction sheet to the minutes, even if it corrects both the meeting and the results of its
+    /// votes.
     /// </summary>
     private void AddSheet(CaseEntry entry, CasePaper minutes, StepCorrected corrected)
     {

@@ -8,14 +8,14 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>
-/// Finds the names and dates of birth that a paper states, and that the register has corrected since. It looks for them
-/// in the text that the reader gets, so it tells nothing about anybody else, and only a year where the paper has a
-/// year.
+/// Finds the names and dates of birth that a paper states, and that the register has corrected since. It searches only
+/// the text that the reader gets, so it reveals nothing about anybody else. Where the paper states only a year of
+/// birth, it reveals only a year.
 /// </summary>
 [Singleton]
 public sealed class CorrectedPeople(ListedCases listed, PersonStore register, MemberStore members, Namesakes namesakes)
 {
-    /// <summary>Returns what differs today, for the notice on a paper that gets no sheet.</summary>
+    /// <summary>Returns what differs today, for the notice on a paper that gets no correction sheet.</summary>
     internal async Task<List<LaterCorrection>> OnAsync(PaperInCase wanted, string html, ViewContext context)
     {
         var (paper, found, _) = wanted;
@@ -118,7 +118,10 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
     private static bool WasCorrected(IEnumerable<MemberRow> history, CasePaper paper) =>
         CorrectedDetails.AfterEachChange(history, paper.MadeAt).Any(change => change.Details is not null);
 
-    /// <summary>Both lists compare with the paper, so a value that one of them lacks is as the paper has it.</summary>
+    /// <summary>
+    /// Returns the changes from one list to the other. Both lists hold differences from the paper, so a value that a
+    /// list lacks equals the value on the paper.
+    /// </summary>
     private static IEnumerable<FormChange> Between(FormChange[] before, FormChange[] after) =>
         from stated in after.UnionBy(before, change => change.Label)
         let was = Array.Find(before, change => change.Label == stated.Label)?.Now ?? stated.Was

@@ -35,7 +35,7 @@ internal sealed record CorrectedWords(string Wrong, string Right)
         var rows = corrections.SelectMany(words => words.Rows()).ToList();
         if (rows.FindLast(row => row.Label == change.Label) is { } latest)
             return latest.Now == change.Now;
-        // the same count under another label is somebody else's
+        // the same number under another label belongs to a different value
         return rows.Where(row => row.Label == Unlabelled || !IsCount(change.Now))
             .Any(row => ContainsWords(row.Now, change.Now));
     }

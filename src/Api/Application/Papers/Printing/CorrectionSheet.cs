@@ -8,7 +8,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>
-/// Prints a correction (đính chính): the old text, the right text and the reason. It uses the office's own head and signature.
+/// Prints a correction (đính chính): the old text, the right text and the reason. It uses the office's own letterhead
+/// and signature.
 /// </summary>
 internal static class CorrectionSheet
 {
@@ -76,7 +77,9 @@ internal static class CorrectionSheet
         return templates.With(Name, text).Print(Name, words);
     }
 
-    /// <summary>The minutes draw their conclusion from the votes in favour, so it is corrected with them.</summary>
+    /// <summary>
+    /// The conclusion of the minutes follows from the votes in favour. If those were corrected, returns the new count.
+    /// </summary>
     private static string? RecountOf(StepCorrected? step) =>
         step is { Vote: { } vote } && FormFields.Differing(step.Before, step.Data).Contains(VoteSheetFields.For)
             ? $"{vote.For}/{vote.Base}"

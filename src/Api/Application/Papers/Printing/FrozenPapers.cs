@@ -27,7 +27,8 @@ public sealed partial class FrozenPapers(
     private const int BatchSize = 200;
 
     /// <summary>
-    /// Returns the stored paper. A reader who may not know all of it gets an extract, printed from what that reader may see.
+    /// Returns the stored paper. A reader who may not see all of it gets an extract, printed from what that reader may
+    /// see.
     /// </summary>
     /// <param name="visibleCase">the case as the reader may see it</param>
     public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase visibleCase, Viewer reader)
@@ -132,7 +133,7 @@ public sealed partial class FrozenPapers(
         var fullCase = (await cases.FindAsync(ReadScope.ForSystem, visibleCase.State.Id, cancel))!;
         if (SameIn(fullCase, seenPaper) is not { } original)
             return null;
-        // a list that has gained a row keeps its head and its signer
+        // a list that has gained a row keeps its letterhead and its signer
         var content = await printer.PrintAsync(original, fullCase, provinceReader, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
@@ -170,7 +171,10 @@ public sealed partial class FrozenPapers(
         return content with { Edition = content.Edition ?? editions.GetNumber(frozen.At) };
     }
 
-    /// <summary>Finds a paper in another view of its case. A register's sheet is wherever its original is.</summary>
+    /// <summary>
+    /// Finds a paper in another view of its case. A correction sheet that comes from the register exists in every view
+    /// that has its original.
+    /// </summary>
     private CasePaper? SameIn(FoundCase found, CasePaper paper)
     {
         if (paper.Correction is { InRegister: not null, Original: var original })

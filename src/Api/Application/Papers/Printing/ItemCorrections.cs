@@ -3,8 +3,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>
-/// Reads, in order, the corrections that a meeting has taken over from its votes. A vote that is redone is void for a
-/// while. Papers do not state that: its new result is compared with the one before.
+/// Reads, in order, the corrections that a meeting has received from its votes. A vote that is redone is void until it
+/// has a new result. Papers skip that void state: they compare the new result with the earlier one.
 /// </summary>
 internal sealed class ItemCorrections
 {
@@ -38,7 +38,8 @@ internal sealed class ItemCorrections
     }
 
     /// <summary>
-    /// Returns each correction of a history with what it still says: the results that it changed, and those that are
+    /// Returns each correction of a history with the items that still matter: the results that it changed, and those
+    /// that are
     /// void now.
     /// </summary>
     /// <param name="hasSheet">whether a sheet states the changes of an entry; they are then left out</param>

@@ -5,8 +5,8 @@ using MergeFields = System.Collections.Generic.Dictionary<string, object?>;
 namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>
-/// The minutes of a meeting that voted on many cases. Each case records its own chair and tellers, because nobody has
-/// these duties in their own case. The heading is built from all rows, so it is the same in every case.
+/// The minutes of a meeting that voted on many cases. Each case records its own chair and tellers, because nobody may
+/// chair or count the vote about themselves. The heading is built from all rows, so it is the same in every case.
 /// </summary>
 internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
 {
@@ -67,7 +67,7 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
             .FirstOrDefault()
             ?.Key;
 
-    /// <summary>Null if the row agrees with the head.</summary>
+    /// <summary>Describes how a row differs from the heading. Null if it does not differ.</summary>
     private static MergeFields? ExceptionOf(MergeFields row, Dictionary<string, string?> usual, string[] tellers)
     {
         var vote = VoteOf(row);
@@ -87,7 +87,7 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         field == MinutesMergeFields.SecondPersonName ? VoteSheetFields.SecondPerson : field;
 
     /// <summary>Somebody with two duties signs once.</summary>
-    /// <param name="confirmers">the meeting's own first, and then those of the rows</param>
+    /// <param name="confirmers">the second person of the whole meeting first, and then those of the rows</param>
     private static List<MergeFields> Signers(string[] tellers, IEnumerable<string?> confirmers, string?[] signBelow) =>
         [
             .. tellers
@@ -102,7 +102,9 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
                 .Select(signer => new MergeFields { ["duty"] = signer.Duty, ["name"] = signer.Name }),
         ];
 
-    /// <summary>An opinion that was not recorded for all rows names those that it concerns.</summary>
+    /// <summary>
+    /// Joins the dissenting opinions. An opinion that was not recorded for all rows names the rows that it concerns.
+    /// </summary>
     private string Dissents()
     {
         var opinions =

@@ -69,7 +69,10 @@ public sealed class ListedCases(
         return rows;
     }
 
-    /// <summary>A refusal is worded for the screen. Null: the subject has a case of its own.</summary>
+    /// <summary>
+    /// Returns the reason to print for a subject whose case was refused. The refusal's own text is written for the
+    /// screen. Null: the subject already has a case.
+    /// </summary>
     internal static string? WordsOfRefusal(string? refusal, MergeFieldRevision revision)
     {
         if (revision < MergeFieldRevision.Namesakes)
@@ -97,7 +100,9 @@ public sealed class ListedCases(
         return Sort(rows.Concat(await LaterOwnRowsAsync(paper, @case, definitions, viewer)), paper.Date, context);
     }
 
-    /// <summary>A case may have two votes on the same minutes. Those of the first vote also list the second.</summary>
+    /// <summary>
+    /// A case may have two votes on the same minutes. The minutes of the first vote then also list the second.
+    /// </summary>
     private async Task<IEnumerable<ListedCase>> LaterOwnRowsAsync(
         CasePaper paper,
         CaseState @case,
@@ -255,7 +260,10 @@ public sealed class ListedCases(
         );
     }
 
-    /// <summary>A ballot lists these on any date: a step without a date, and the points before a vote.</summary>
+    /// <summary>
+    /// Whether a ballot paper lists the step whatever its date: a step without a date, or the points that are given
+    /// before a vote.
+    /// </summary>
     private static bool IsPrintedInAdvance(HumanStep step, Visit visit) =>
         step.EventDate is null || (visit.Body is null && step.Fields.Any(field => field.Type == FieldType.Scores));
 

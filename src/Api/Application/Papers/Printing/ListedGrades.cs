@@ -76,7 +76,7 @@ internal static class ListedGrades
     public static bool HasLeadership(IReadOnlyList<Dictionary<string, object?>> rows) =>
         rows.Any(row => row.ContainsKey(Leadership));
 
-    /// <summary>Says whom a list has rows for.</summary>
+    /// <summary>Returns the Vietnamese words for the subjects of a list: members, organisations or both.</summary>
     public static string Subjects(IReadOnlyList<Dictionary<string, object?>> rows)
     {
         var organisations = rows.Count(row => row.ContainsKey(Grades));

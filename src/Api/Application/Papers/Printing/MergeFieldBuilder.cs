@@ -72,7 +72,7 @@ public sealed class MergeFieldBuilder(
     /// <summary>The case's numbered papers, each with the series of its book.</summary>
     public IReadOnlyList<PaperIssued> Issued { get; init; } = [];
 
-    /// <summary>Tells apart the people whom the forms name.</summary>
+    /// <summary>Distinguishes people with the same name among those whom the forms name.</summary>
     public DistinctNames Namesakes { get; init; } = DistinctNames.None;
 
     /// <summary>Whether the template prints the subject's date of birth.</summary>
@@ -316,7 +316,9 @@ public sealed class MergeFieldBuilder(
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
     }
 
-    /// <summary>The number in the paper's head: from the register, typed at its step, or from a congress's own sequence.</summary>
+    /// <summary>
+    /// The number in the letterhead: from the register, typed at its step, or from a congress's own sequence.
+    /// </summary>
     internal string? Number =>
         paper.Number is { } number
             ? InFull(number, paper.Definition.Series)
@@ -375,7 +377,9 @@ public sealed class MergeFieldBuilder(
     private string? BoardOf(OrganisationId committee) =>
         vietnamese.Organisations.Find(committee)?.BoardAt(paper.Date)?.Name;
 
-    /// <summary>A draft of such a paper has room for the number that it will get.</summary>
+    /// <summary>
+    /// Whether the paper gets a number, typed or from the register. Its draft then has room for that number.
+    /// </summary>
     private bool IsAskedForNumber =>
         paper.Definition.NumberField is not null || paper.Definition.Outcomes.Contains(DocumentStep.Issued);
 
@@ -428,7 +432,7 @@ public sealed class MergeFieldBuilder(
         return MergeFields(
             ("name", SubjectName()),
             ("birthDate", facts.Born?.ToString()),
-            // a paper has more readers than the details in the register, so a step asks for it
+            // more people read a paper than may read the details in the register, so a step asks for the native place
             ("nativePlace", TypedText(paper.Step, PaperField.NativePlace) ?? LastTypedText(PaperField.NativePlace)),
             ("offices", state.Subject.Person is { } person ? offices.Describe(person, paper.Date) : null),
             ("joinDate", facts.Joined?.ToString()),

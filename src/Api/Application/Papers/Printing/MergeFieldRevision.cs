@@ -12,8 +12,9 @@ public enum MergeFieldRevision
     First = 1,
 
     /// <summary>
-    /// Head and signature follow the issuer, a congress numbers its minutes, a list needs no campaign, and a correction names each cell.
-    /// Counting minutes take their head from all their rows.
+    /// Letterhead and signature follow the issuer, a congress numbers its minutes, a list needs no campaign, and a
+    /// correction names each cell.
+    /// The minutes of a count take their heading from all their rows.
     /// </summary>
     ByIssuer = 2,
 
@@ -23,7 +24,8 @@ public enum MergeFieldRevision
     OneIdentity = 3,
 
     /// <summary>
-    /// Namesakes differ wherever a paper names them, as its subject and in its rows too. Shares are rounded. A case's title is printed.
+    /// People with the same name are distinguished wherever a paper names them, including as its subject and in its
+    /// rows. Shares are rounded. A case's title is printed.
     /// </summary>
     Namesakes = 4,
 }

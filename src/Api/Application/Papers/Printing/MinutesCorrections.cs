@@ -15,7 +15,10 @@ internal sealed record MinutesChange(DateOnly On, string? Row, FormChange Change
 [Singleton]
 public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, MemberStore members, ViewContexts views)
 {
-    /// <summary>Each row costs the reading of a history. Longer minutes show only the corrections of the case that they are read in.</summary>
+    /// <summary>
+    /// Each row needs a read of its case's history. Minutes with more rows show only the corrections of the case from
+    /// which they are opened.
+    /// </summary>
     private const int MaxRows = 200;
 
     /// <summary>Oldest first.</summary>

@@ -195,7 +195,7 @@ internal sealed class MinutesMergeFields(
             Put("minutes.ends", Hour(begins.AddMinutes(minutes)));
     }
 
-    /// <summary>Null if the motion was not put.</summary>
+    /// <summary>Null if the motion was not put to the vote.</summary>
     private Dictionary<string, object?>? BuildMotion(Motion motion, JsonElement record)
     {
         if (Value.GetValue(record, $"motions.{motion.Id}") is not ObjectValue { Json: var counted })

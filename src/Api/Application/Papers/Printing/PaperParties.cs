@@ -4,7 +4,7 @@ using Procedures.Api.Application.Papers.Printing.Blanks;
 namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>
-/// Keeps the two sides of a paper apart, whatever its template merges: the sender is not an addressee, and the person
+/// Enforces two rules on a paper, whatever its template merges: the sender is not an addressee, and the person
 /// concerned does not sign for the organisation. It works on a paper with its <see cref="BlankMarks"/>.
 /// </summary>
 internal static partial class PaperParties
@@ -42,7 +42,7 @@ internal static partial class PaperParties
             var isFirst = FreePassages.PlainText(before).Length == 0;
             var isLast = FreePassages.PlainText(after).Length == 0;
 
-            // otherwise the name is part of another addressee, such as the members of the cell
+            // if none of these tests matches, the name is part of another addressee, such as the members of the cell
             if (isFirst && isLast)
                 return before + BlankMarks.Emptied(line, place) + after;
             if (isFirst && trailing is not null)

@@ -26,17 +26,17 @@ public sealed record PaperContent(
     /// <summary>Null if the paper was stored without a signature.</summary>
     public PaperSignature? Signature { get; init; }
 
-    /// <summary>Null if the paper was stored without a head.</summary>
+    /// <summary>Null if the paper was stored without a letterhead.</summary>
     public PaperHead? Head { get; init; }
 
     /// <summary>The number of the edition that printed it. Null if it was stored by a release that kept no editions.</summary>
     public int? Edition { get; init; }
 
-    /// <summary>A later release froze it, with other words than it had when it was made.</summary>
+    /// <summary>A later release froze the paper, with a wording that differs from the original.</summary>
     [JsonIgnore]
     public bool IsReworded { get; init; }
 
-    /// <summary>The reader gets other words than the stored paper has.</summary>
+    /// <summary>The text that the reader gets differs from the stored paper.</summary>
     [JsonIgnore]
     public bool IsExtract { get; init; }
 
@@ -53,7 +53,8 @@ public sealed record PaperContent(
 }
 
 /// <summary>
-/// The parts of a paper's head that come from the tree. The tree can be changed retroactively, so an extract takes them from the stored
+/// The parts of a paper's letterhead that come from the tree. The tree can be changed retroactively, so an extract
+/// takes them from the stored
 /// paper.
 /// </summary>
 /// <param name="Above">the organisation above the issuer</param>
@@ -92,7 +93,7 @@ public sealed class PaperPrinter(
 )
 {
     /// <param name="reader">a paper that lists many cases has only the rows that this reader may see</param>
-    /// <param name="stored">the paper as it was frozen; its head, its signature and its edition stay</param>
+    /// <param name="stored">the paper as it was frozen; its letterhead, its signature and its edition stay</param>
     /// <param name="rows">the exact cases to list, such as the rows of an unsent sheet; null: they are looked up</param>
     public async Task<PaperContent> PrintAsync(
         CasePaper paper,
@@ -103,7 +104,7 @@ public sealed class PaperPrinter(
     )
     {
         var prepared = await PrepareAsync(paper, found, reader, stored, draftRows: rows);
-        // a correction cites minutes by the number in their head, which no register holds
+        // a correction cites minutes by the number in their letterhead, which no register holds
         if (
             paper.Correction is { Original: { Number: null } minutes } correction
             && prepared.Builder.Revision > MergeFieldRevision.First
@@ -186,7 +187,7 @@ public sealed class PaperPrinter(
         ).Length;
     }
 
-    /// <param name="MergeFields">the merge fields</param>
+    /// <param name="OwnWords">what people typed for the free passages and blanks, by id</param>
     private sealed record PrintInputs(
         MergeFieldBuilder Builder,
         Dictionary<string, object?> MergeFields,
@@ -248,7 +249,7 @@ public sealed class PaperPrinter(
                     )
                     .Union(people.Keys),
             ];
-            // they have the corrected values of their rows, and so the corrected names too
+            // such minutes show the corrected values of their rows, so they show the corrected names too
             var subjects = rows.Select(row => row.State.Subject.Person).OfType<PersonId>();
             if (draftRows is null && revision >= MergeFieldRevision.Namesakes)
                 namedAt = await namesakes.LastCorrectionAsync(named.Concat(subjects), namedAt) ?? namedAt;
@@ -257,7 +258,7 @@ public sealed class PaperPrinter(
         }
         if (draftRows is null && rows.Length > 1)
             rows = ListedCases.Sort(await WithNamesAtAsync(rows, paperEntry.At), paper.Date, context);
-        // a corrected name does not move its row, whose number an earlier print has
+        // correct the names after sorting, so that each row keeps the number that it has on an earlier print
         if (namedAt != paperEntry.At)
             rows = await WithNamesAtAsync(rows, namedAt);
         var distinct = await DistinctNamesAsync(revision, people, state, rows, found, namedAt);
@@ -320,7 +321,7 @@ public sealed class PaperPrinter(
             )
             {
                 Namesakes = distinct,
-                // before this revision, rows had the words of the revision before it in every edition
+                // every edition before the revision Namesakes worded its rows as OneIdentity does
                 Revision = revision < MergeFieldRevision.Namesakes ? MergeFieldRevision.OneIdentity : revision,
             };
             return rowBuilder.AsRow(index + 1);
@@ -364,7 +365,10 @@ public sealed class PaperPrinter(
         return await namesakes.OnPaperAsync(subjects.Concat(named), FirstCellOf(found), madeAt);
     }
 
-    /// <summary>The subject may have left the cell since, but its members still read the paper.</summary>
+    /// <summary>
+    /// Returns the cell in which the case was opened. The subject may have left it since, but its members still read
+    /// the paper.
+    /// </summary>
     internal static OrganisationId FirstCellOf(FoundCase found) =>
         found.Entries[0].Events.OfType<CaseOpened>().FirstOrDefault()?.Organisation ?? found.State.Organisation;
 
@@ -409,7 +413,8 @@ public sealed class PaperPrinter(
     private static CaseEntry EntryOf(CasePaper paper, FoundCase found)
     {
         var entry = found.Entries.First(candidate => candidate.Number == paper.Entry);
-        // such a sheet has the entry of its original, but the names and the templates of its own time
+        // a correction sheet from the register has the entry of its original, but the names and the templates of its
+        // own time
         return paper.Correction?.InRegister is null ? entry : entry with { At = paper.MadeAt, Role = null };
     }
 

@@ -152,7 +152,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
 
     private string? ActingBody => PaperIdentity.BodyOf(paper.Definition.Issuer, paper.Issuer, state, Competence);
 
-    /// <summary>The body by whose order another post than the secretary signs; null if the secretary signs.</summary>
+    /// <summary>The body by whose order somebody other than the secretary signs; null if the secretary signs.</summary>
     private string? OrderingBody =>
         paper.Definition.Signs is null or Roles.CommitteeSecretary
             ? null

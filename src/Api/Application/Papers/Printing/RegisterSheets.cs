@@ -13,7 +13,8 @@ namespace Procedures.Api.Application.Papers.Printing;
 public sealed class RegisterSheets(CorrectedPeople people, FrozenPapers frozen)
 {
     /// <summary>
-    /// An extract could give only a part of a sheet, and nobody signs a ballot. Both get a notice instead.
+    /// Whether this paper gets correction sheets. An extract does not, because it could show only a part of a sheet. A
+    /// ballot does not, because nobody signs it. Both get a notice instead.
     /// </summary>
     internal static bool AreMadeFor(CasePaper paper, PaperContent content) =>
         paper.TakesRegisterSheet && !content.IsExtract && PaperContent.HasSignature(content.Html);

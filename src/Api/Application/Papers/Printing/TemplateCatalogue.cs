@@ -34,7 +34,7 @@ public sealed class TemplateCatalogue
         );
     }
 
-    /// <summary>Without the texts that the office has put in force.</summary>
+    /// <summary>The citations of the shipped rules, without the legal texts that the office has put in force.</summary>
     public Citations Citations => new(shipped.Rules);
 
     /// <summary>Returns the templates that are valid on a day.</summary>

@@ -89,7 +89,7 @@ internal sealed partial class TemplateEngine
             lock (parts)
                 return new(CompileWithParts(name), null);
         }
-        // for a wrong text Handlebars throws exceptions of many types besides its own
+        // for an invalid template Handlebars throws exceptions of many types besides its own
         catch (Exception) when (!isShipped)
         {
             return new(null, Unreadable);

@@ -12,7 +12,7 @@ public sealed record PaperApprovalView(ApprovalState State, string Words, string
 
     public bool MaySubmit => State is ApprovalState.NotSubmitted or ApprovalState.Changed or ApprovalState.Returned;
 
-    /// <summary>The paper is issued by taking its signed file back from the national system.</summary>
+    /// <summary>The paper is issued by uploading the signed file that the national system returns.</summary>
     public bool GoesOut => State is ApprovalState.National or ApprovalState.NationalOut;
 
     public bool IsHandedOut => State == ApprovalState.NationalOut;
@@ -26,7 +26,7 @@ public sealed record PaperApprovalView(ApprovalState State, string Words, string
 
 /// <summary>A paper that waits for the viewer's approval.</summary>
 /// <param name="Id">identifies this exact text; a changed text has another id</param>
-/// <param name="Votes">"8/9"</param>
+/// <param name="Votes">the votes in favour, out of the eligible voters: "8/9"</param>
 public sealed record PaperToApproveView(
     string Id,
     string Case,

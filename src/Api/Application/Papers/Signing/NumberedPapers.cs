@@ -19,7 +19,7 @@ internal sealed record NumberedPaper(CaseState Case, CasePaper Paper, PrintedPap
     /// <summary>Why it is not in force. Null: it is.</summary>
     public Text? WhyNotInForce { get; init; }
 
-    /// <summary>It is in force, its issuer has switched signing on, and there are roots to check against.</summary>
+    /// <summary>It is in force, its issuer has switched signing on, and root certificates are configured.</summary>
     public bool TakesSignatures { get; init; }
 
     public bool MayUpload { get; init; }

@@ -15,7 +15,8 @@ namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>What a Document step would issue, if its signer has to approve it first.</summary>
 /// <param name="Case">the case as it would be afterwards</param>
-/// <param name="Digest">changes with the signer and with every word, but not with the number or the date</param>
+/// <param name="Digest">a hash that changes with the signer and with every word, but not with the number or the
+/// date</param>
 public sealed record PaperDraft(
     ReadyDocument Ready,
     FoundCase Case,
@@ -73,7 +74,9 @@ public sealed class PaperDrafts(
     internal async Task<bool> IsIssuedNationallyAsync(FoundCase found, HumanStep step, OrganisationId issuer) =>
         CanBeIssuedNationally(found, step) && await signing.IssuesNationallyAsync(issuer);
 
-    /// <summary>Restricted papers stay here. So do those of a step that issues one paper for each of its rows.</summary>
+    /// <summary>
+    /// Restricted papers are always issued here. So are those of a step that issues one paper for each of its rows.
+    /// </summary>
     internal static bool CanBeIssuedNationally(FoundCase found, HumanStep step) =>
         step.Issues is { Rows: null }
         && !Projection.ClassOf(step.Id, found.State.Class, found.Definition).IsNeedToKnow();

@@ -34,7 +34,10 @@ public sealed record SignedFileView(
         Unconfirmed = "unconfirmed",
         Accepted = "accepted";
 
-    /// <summary>valid: all its signatures are. Otherwise unconfirmed, or accepted once the paper's signer has accepted it.</summary>
+    /// <summary>
+    /// valid if all its signatures are valid. Otherwise unconfirmed, or accepted once the paper's signer has accepted
+    /// it.
+    /// </summary>
     public string Validity =>
         (Signatures.All(signature => signature.IsValid), Acceptance) switch
         {
@@ -49,7 +52,7 @@ public sealed record SignedFileView(
     public TextComparisonResult? Comparison { get; init; }
 }
 
-/// <param name="Whose">signer, issuer or other</param>
+/// <param name="Whose">whose name the certificate has: signer, issuer or other</param>
 public sealed record PaperSignatureView(CertificateHolder Certificate, string Whose, string Words)
 {
     public const string Other = "other";
@@ -59,7 +62,7 @@ public sealed record PaperSignatureView(CertificateHolder Certificate, string Wh
 }
 
 // It is stored as JSON, so its names must never change.
-/// <summary>The signer's word that an unconfirmed file is the signed paper.</summary>
+/// <summary>The signer's statement that an unconfirmed file is the signed paper.</summary>
 public sealed record SignatureAcceptance(string By, DateTimeOffset At, string Reason);
 
 /// <param name="Reason">why the signer accepts the file</param>

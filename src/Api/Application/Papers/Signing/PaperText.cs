@@ -7,7 +7,9 @@ namespace Procedures.Api.Application.Papers.Signing;
 /// <summary>Reads the plain text of printed papers.</summary>
 internal static class PaperText
 {
-    /// <summary>In whose name, with which post and by whom the paper is signed.</summary>
+    /// <summary>
+    /// Returns the text of each signature block: in whose name, with which post and by whom the paper is signed.
+    /// </summary>
     public static string[] SignatureBlocks(string html)
     {
         using var document = new HtmlParser().ParseDocument(html);

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Signing;
 
-/// <summary>Writes the acts of signing into the history of their cases.</summary>
+/// <summary>Records signing actions as remarks in the history of their cases.</summary>
 [Singleton]
 public sealed class SigningRemarks(ViewContexts views)
 {

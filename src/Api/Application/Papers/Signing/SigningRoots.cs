@@ -39,7 +39,9 @@ public sealed class SigningRoots
 
     public bool ChecksRevocation => listsPath is not null;
 
-    /// <summary>The check of a file against the authorities and their lists of this moment.</summary>
+    /// <summary>
+    /// Creates the job that checks a file against the authorities and their current revocation lists.
+    /// </summary>
     public SignatureJob JobFor(byte[] file, DateTimeOffset now) =>
         new(
             file,
@@ -48,7 +50,9 @@ public sealed class SigningRoots
             now
         );
 
-    /// <summary>The lists of this moment, each with its file. The operator replaces them while the host runs.</summary>
+    /// <summary>
+    /// The current revocation lists, each with its file. The operator replaces them while the host runs.
+    /// </summary>
     public IEnumerable<(string File, RevocationList List)> CurrentLists()
     {
         var known = parsedLists;

@@ -10,7 +10,8 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Signing;
 
-/// <param name="ChecksSignatures">the operator has configured roots, so signed PDF files can be checked</param>
+/// <param name="ChecksSignatures">the operator has configured root certificates, so signed PDF files can be
+/// checked</param>
 public sealed record SigningSwitchView(
     OrganisationReference Organisation,
     bool On,
@@ -82,7 +83,8 @@ public sealed class SigningSwitch(
         };
     }
 
-    /// <param name="national">null: it stays as it is while signing is on</param>
+    /// <param name="national">whether papers are issued in the national system; null: no change, as long as signing
+    /// stays on</param>
     public async Task<Refusal?> SetAsync(Viewer viewer, OrganisationId issuer, bool on, bool? national = null)
     {
         if (await ReadAsync(viewer, issuer, Language.Vietnamese) is not { } before)

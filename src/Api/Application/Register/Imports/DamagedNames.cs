@@ -14,7 +14,7 @@ public sealed record DamagedNameView(int Person, string Name, string Suggested);
 [Singleton]
 public sealed partial class DamagedNames(MarkedNameStore names, MemberQueries members)
 {
-    /// <summary>Those that the viewer may correct.</summary>
+    /// <summary>Returns the damaged names that the viewer may correct.</summary>
     public async Task<IReadOnlyList<DamagedNameView>> ListAsync(Viewer viewer)
     {
         if (!members.MayAdd(viewer))

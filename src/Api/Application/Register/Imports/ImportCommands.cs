@@ -86,7 +86,7 @@ public sealed class ImportCommands(
         if (ImportPermissions.ReachOf(viewer, kind, referenceData.Current.Directory) is not { } reach)
             return Refusal.NotAllowed;
         var directory = referenceData.Current.Directory;
-        // the members of a standalone committee are its own, whoever imports them
+        // the members of a standalone committee belong to that committee, whoever imports them
         var hasOneUnit = directory.ChildrenAt(directory.Root, clock.Today).Count() == 1;
         if (kind == ListKind.Members && reach == directory.Root && hasOneUnit)
             reach = directory.OfficeAt(clock.Today);
@@ -121,7 +121,10 @@ public sealed class ImportCommands(
         }
     }
 
-    /// <summary>What the office's words mean holds for its next file too.</summary>
+    /// <summary>
+    /// Whether an answer is reused for the office's next file. Answers about what its column titles, statuses and post
+    /// titles mean are reused.
+    /// </summary>
     private static bool IsRemembered(KeyValuePair<string, string> answer) =>
         ((string[])[ColumnMeanings.Prefix, RowQuestions.StatusPrefix, TitleQuestions.Prefix]).Any(prefix =>
             answer.Key.StartsWith(prefix, StringComparison.Ordinal)
@@ -169,7 +172,7 @@ public sealed class ImportCommands(
             || columns.ContainsKey(pair.Key)
             || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
         );
-        // a meaning that moves to another column leaves the one that had it
+        // if a meaning is given to another column, remove it from the column that had it
         var replaced = newAnswers
             .Where(pair =>
                 columns.ContainsKey(pair.Key) && pair.Value is not (ColumnMeanings.Own or ColumnMeanings.Ignore)
@@ -370,7 +373,7 @@ public sealed class ImportCommands(
     private async Task AfterCommitAsync(Import import, bool needsRerouting)
     {
         await database.UpdateStaleStatisticsAsync(default);
-        // a list of members may have changed names, which posts and cases follow
+        // a list of members may have changed names, and posts and cases must get the new names
         if (!needsRerouting && import.Kind != ListKind.Members)
             return;
         await referenceData.RefreshAsync();

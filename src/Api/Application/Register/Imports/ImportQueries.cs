@@ -8,7 +8,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Register.Imports;
 
-/// <summary>Something to answer about a file. Until it is answered the first choice counts.</summary>
+/// <summary>A question about a file. Until it is answered, the first choice applies.</summary>
 public sealed record ImportQuestionView(
     string Id,
     string Words,
@@ -25,10 +25,11 @@ public sealed record ImportColumnView(string Id, string Title, IReadOnlyList<str
 public sealed record ImportEffectView(string Cell, int Was, int Will);
 
 /// <summary>The current state of an import. <c>State</c>: reading, read, refused, confirmed, undone, or left (abandoned).</summary>
-/// <param name="Lines">lines of the file, by what becomes of them in <paramref name="Counts"/></param>
+/// <param name="Lines">the number of lines in the file; <paramref name="Counts"/> splits it by result</param>
 /// <param name="ToWrite">what confirming would write</param>
 /// <param name="Refused">why nothing of the file can be used</param>
-/// <param name="FirstRows">where no header row was found: the first rows, to choose it by the answer "header-row"</param>
+/// <param name="FirstRows">if no header row was found: the first rows, so that the user can choose one with the answer
+/// "header-row"</param>
 /// <param name="Posts">questions about people who leave a cell in which they hold a post</param>
 public sealed record ImportView(
     int Number,
@@ -70,7 +71,9 @@ public sealed record ImportView(
 /// <summary>A value that differs in the file. Only users who may import see card numbers in full.</summary>
 public sealed record ImportChangeView(string Field, string Name, string? Old, string? New);
 
-/// <summary>A line and what becomes of it. It is answered by its <c>Place</c>.</summary>
+/// <summary>
+/// A line and what the import does with it. To make a choice for it, send an answer whose id is its <c>Place</c>.
+/// </summary>
 public sealed record ImportRowView(
     int Number,
     string Place,

@@ -151,7 +151,10 @@ public sealed class ImportReader(
     public RegisterPeople People() =>
         new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
-    /// <summary>Of a refused file only the reason is kept. It stays for some days if its encoding, header row or column of names can be chosen.</summary>
+    /// <summary>
+    /// Records why a file is refused, and deletes the file. If the user can still choose its encoding, header row or
+    /// column of names, the file stays for some days.
+    /// </summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);

@@ -7,7 +7,9 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.Application.Register.Imports;
 
 /// <summary>A line of a list of members, and the person to whom it refers.</summary>
-/// <param name="Cell">the cell in the words of the file</param>
+/// <param name="Personal">the lookup key of the personal identity number; 0 if there is none</param>
+/// <param name="Card">the lookup key of the card number; 0 if there is none</param>
+/// <param name="Cell">the cell's name as the file writes it</param>
 internal sealed record IdentifiedLine(
     int Number,
     LinePlace At,
@@ -468,7 +470,7 @@ internal sealed class MemberLineMatcher(
     }
 }
 
-/// <summary>Why a line does not count.</summary>
+/// <summary>Why the import skips a line.</summary>
 internal static class SkipReasons
 {
     public const string Twice = "row-twice",

@@ -39,7 +39,7 @@ public sealed class RecordQueries(
         return [.. reports.Where(report => report is { IsInUse: true }).Select(report => report!.View())];
     }
 
-    /// <summary>Null for what does not exist, and for what the viewer may not know.</summary>
+    /// <summary>Null if the unit, period or kind does not exist, or the viewer may not see it.</summary>
     public async Task<RecordListView?> ListAsync(
         Viewer viewer,
         RecordListQuery query,

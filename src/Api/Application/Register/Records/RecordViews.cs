@@ -40,6 +40,6 @@ public sealed record RecordListView(
 public sealed record RecordRowView(string Subject, IReadOnlyList<string> Values);
 
 /// <param name="Period">"2027" or "2027-H1"; null: this year</param>
-/// <param name="Figure">the place of a figure in its kind, from 0</param>
+/// <param name="Figure">the index of a figure in its kind, from 0</param>
 /// <param name="Cursor">the number of rows on earlier pages</param>
 public sealed record RecordListQuery(int Unit, string Kind, string? Period, int? Figure, int? Cursor);

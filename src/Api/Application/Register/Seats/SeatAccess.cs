@@ -48,7 +48,7 @@ internal static class SeatAccess
 
     /// <summary>
     /// The secretary and the inspection head sit on their own committee, and oversee its restricted work anyway. They may approve its list:
-    /// otherwise nobody could approve that of the province.
+    /// otherwise nobody could approve the list of the provincial committee.
     /// </summary>
     private static bool IsOfApprover(BodyMember seat, AccessGuard guard) =>
         guard

@@ -16,7 +16,7 @@ namespace Procedures.Api.Application.Reminders.Chat;
 
 /// <summary>
 /// Writes every text that a page offers for a chat. Anybody may read a chat, so a text has no case's title, subject or
-/// result, and nothing restricted. People are named only as those whom it addresses.
+/// result, and nothing restricted. A text names only the people to whom it is addressed.
 /// </summary>
 [Singleton]
 public sealed class ChatMessages(
@@ -65,7 +65,9 @@ public sealed class ChatMessages(
         return (message, called.On);
     }
 
-    /// <summary>What the leader typed, and what the follow-up is about, stay behind the sign-in.</summary>
+    /// <summary>
+    /// Omits the leader's message and the topic of the follow-up. The reader must sign in to see them.
+    /// </summary>
     public ChatMessage FollowUp(Language language) =>
         Write(
             ChatMessageKind.FollowUp,

@@ -2,7 +2,10 @@ using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
-/// <summary>The email that lets an owner notice when somebody else has changed the ways into their account.</summary>
+/// <summary>
+/// The email that reports a change of sign-in methods, so that the account's owner notices a change made by somebody
+/// else.
+/// </summary>
 internal static class AccountContent
 {
     public static MailContent Compose(AccountMail mail, string to, MailLinks addresses, Language language) =>

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
-/// <summary>A reminder or notice to one person, seen against the present state of its case.</summary>
+/// <summary>A reminder or notice to one person, together with the current state of its case.</summary>
 /// <param name="Id">its row in the outbox</param>
 /// <param name="At">when the case caused it</param>
 /// <param name="Context">the case and the recipient on the morning of the email</param>
@@ -25,7 +25,7 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Model, MailContex
     /// <summary>The reminder is about a date that needs no action, such as the end of a probation.</summary>
     public bool IsOfWatchedDay => Span?.ComesByItself == true;
 
-    /// <summary>A statutory reminder, or one added in the designer. It comes before the others.</summary>
+    /// <summary>True for a statutory reminder, or one added in the designer. These come before the others.</summary>
     public bool IsImportant => Reminder?.IsDesigned == true || (Limit?.Statutory == true && !IsOfWatchedDay);
 
     public bool IsUrgent => IsImportant && Reminder!.DaysLeft <= 0;
@@ -43,7 +43,10 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Model, MailContex
         }
     }
 
-    /// <summary>The opening line of an email that this causes. It omits the days left, because another deadline may be earlier.</summary>
+    /// <summary>
+    /// The opening line of the morning email, if this news is the reason for sending it. It omits the days left,
+    /// because another deadline may be earlier.
+    /// </summary>
     public MorningCause Cause => new(Case.Id, Heading);
 
     public Text Heading =>
@@ -54,7 +57,7 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Model, MailContex
             _ => new("Nhắc hạn", "Reminder"),
         };
 
-    /// <summary>The open work that a reminder's deadline limits.</summary>
+    /// <summary>The open work items to which the reminder's deadline applies.</summary>
     public IEnumerable<WorkItem> Work =>
         Case.WorkItems.Values.Where(item =>
             item.Id == Deadline?.WorkItem || Span?.Covers(item.Step, Context.Definition!) == true

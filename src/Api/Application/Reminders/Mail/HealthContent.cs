@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
-/// <summary>The email that tells administrators which checks have turned bad.</summary>
+/// <summary>The email that tells administrators which health checks have started to fail.</summary>
 internal static class HealthContent
 {
     public static MailContent Compose(HealthMail mail, string to, MailLinks addresses, Language language)

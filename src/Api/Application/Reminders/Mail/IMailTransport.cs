@@ -15,7 +15,7 @@ public interface IMailTransport
     IAsyncEnumerable<MailResult> SendAsync(IReadOnlyList<MailMessage> batch, CancellationToken cancellation);
 }
 
-/// <summary>What became of one email, recipient by recipient: a later try goes only to those who have not got it.</summary>
+/// <summary>The result of one email for each recipient. A retry goes only to those who have not received it.</summary>
 public sealed record MailResult(string MessageId, ImmutableArray<RecipientResult> Recipients)
 {
     public bool IsAccepted => Recipients.All(recipient => recipient.Verdict == MailVerdict.Accepted);
@@ -29,7 +29,7 @@ public sealed record MailResult(string MessageId, ImmutableArray<RecipientResult
 
 /// <param name="Address">As in the message.</param>
 /// <param name="Code">The server's reply code; 0 when no reply was read.</param>
-/// <param name="Text">The server's reply or the fault, in the words of its origin.</param>
+/// <param name="Text">The original text of the server's reply or of the error.</param>
 public sealed record RecipientResult(string Address, MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {
     /// <summary>Any other email would get the same answer. The outbox keeps its emails until the server takes them again.</summary>
@@ -59,7 +59,7 @@ public enum MailVerdict
     NotConfigured,
 }
 
-/// <summary>How far an email came, in the order of the conversation.</summary>
+/// <summary>The stage that an email reached. The values are in the order of the SMTP conversation.</summary>
 public enum MailStage
 {
     Connect,

@@ -6,7 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Reminders.Mail;
 
 /// <summary>
-/// An invitation to a meeting, or a notice that it is moved or cancelled. The calendar file tells the recipient's calendar the same.
+/// An invitation to a meeting, or a notice that it is moved or cancelled. The attached calendar file updates the
+/// recipient's calendar.
 /// </summary>
 internal static class InvitationContent
 {

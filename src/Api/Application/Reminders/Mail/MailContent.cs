@@ -18,7 +18,7 @@ public sealed record MailContent
     public string? Kind { get; init; }
     public required string Greeting { get; init; }
 
-    /// <summary>The one sentence that matters.</summary>
+    /// <summary>The main message, in one sentence.</summary>
     public required string Lead { get; init; }
     public ImmutableArray<MailLine> Lines { get; init; } = [];
 
@@ -28,7 +28,7 @@ public sealed record MailContent
     /// <summary>What to do, or the text of a notice.</summary>
     public ImmutableArray<string> Paragraphs { get; init; } = [];
 
-    /// <summary>Further pages, after the paragraphs.</summary>
+    /// <summary>Links to other pages, shown after the paragraphs.</summary>
     public ImmutableArray<MailButton> Links { get; init; } = [];
     public MailButton? Button { get; init; }
     public required string Footer { get; init; }

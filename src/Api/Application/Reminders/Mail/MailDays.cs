@@ -2,7 +2,7 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
-/// <summary>Days as emails write them.</summary>
+/// <summary>Formats dates for emails.</summary>
 internal static class MailDays
 {
     /// <summary>"thứ Sáu 03/04/2026", "Friday 3 April 2026".</summary>

@@ -40,8 +40,8 @@ public sealed class MailLinks
     public bool HasAddress { get; }
 
     /// <summary>
-    /// The fallback is not cached. So an email written before the host listens, as in a demo's past, does not fix the
-    /// address of later emails.
+    /// The fallback is not cached. So an email written before the host listens, as in a demo's past, does not determine
+    /// the address in later emails.
     /// </summary>
     private string Root => (root ??= findRoot()) ?? fallback;
 
@@ -81,7 +81,7 @@ public sealed class MailLinks
 
     public string OfDigest => $"{Root}/account?open=mail";
 
-    /// <summary>The same for the same email on every try, so that a mail system recognises a repetition.</summary>
+    /// <summary>An email gets the same id on every attempt, so that a mail system recognises a duplicate.</summary>
     public string MessageId(string key) =>
         $"{string.Concat(key.Select(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' ? c : '.'))}@{Domain}";
 
@@ -97,6 +97,6 @@ public sealed class MailLinks
                 : mail.Key
         );
 
-    /// <summary>What all emails of a case refer to, so that mail programs show them as one thread.</summary>
+    /// <summary>The id that all emails of a case reference, so that mail programs show them as one thread.</summary>
     public string ThreadOf(CaseId @case) => $"case.{@case}@{Domain}";
 }

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 
 /// <summary>
 /// One email, ready to be written as MIME. Its Message-ID stays the same on every try, so that a mail system can
-/// recognise a repetition.
+/// recognise a duplicate.
 /// </summary>
 public sealed partial record MailMessage
 {
@@ -36,7 +36,7 @@ public sealed partial record MailMessage
     public required string Subject { get; init; }
     public required string TextBody { get; init; }
 
-    /// <summary>Says the same as the text; mail programs choose.</summary>
+    /// <summary>Has the same content as the text body. The mail program chooses which to show.</summary>
     public string? HtmlBody { get; init; }
 
     public MailCalendar? Calendar { get; init; }

@@ -16,7 +16,7 @@ internal static class MailSubjects
     {
         if (subject.Length <= MaxLength)
             return subject;
-        // an earlier full stop is an abbreviation, or leaves too little to go by
+        // a full stop nearer the start ends an abbreviation, or leaves a subject that is too short to understand
         if (subject.LastIndexOf(". ", StringComparison.Ordinal) is > MinSentence and var stop)
             return Shorten(subject[..stop]);
         var ending = EndingOf(subject);

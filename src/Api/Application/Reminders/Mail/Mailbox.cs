@@ -26,7 +26,7 @@ public sealed record Mailbox
 
     /// <summary>
     /// The address for the wire. An international domain is in its ASCII form, so that only an international local part needs
-    /// SMTPUTF8. Beside such a part, the domain must be in Unicode too.
+    /// SMTPUTF8. If the local part is international, the domain must be in Unicode too.
     /// </summary>
     [JsonIgnore]
     public string WireAddress => Local(Address) + "@" + (NeedsSmtpUtf8 ? Idn.GetUnicode(AsciiDomain) : AsciiDomain);
@@ -75,6 +75,6 @@ public sealed record Mailbox
 
     private static string Domain(string address) => address[(address.LastIndexOf('@') + 1)..];
 
-    // Vietnamese typed in decomposed form carries its tones as marks of their own
+    // in decomposed Unicode, Vietnamese tone marks are separate characters
     private static bool IsMark(char c) => CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark;
 }

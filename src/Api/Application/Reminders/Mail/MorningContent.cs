@@ -5,7 +5,7 @@ using Procedures.Mails;
 namespace Procedures.Api.Application.Reminders.Mail;
 
 /// <summary>The one email of a working morning: the reader's own work, reminders, who is delaying what, then notices.</summary>
-/// <param name="lateUnits">the lines about overdue work below the reader</param>
+/// <param name="lateUnits">the lines about overdue work in the units below the reader</param>
 internal sealed class MorningContent(MorningMail mail, MorningItems items, ImmutableArray<MailItem> lateUnits)
 {
     private readonly MailWords words = items.ReferenceData.Words(MailKinds.Morning, mail.Day, items.Language);
@@ -20,7 +20,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var ofReminders = Section("reminders", reminders.Length, items.DescribeNotices(reminders, MainReminder));
         var warnings = mail.Warnings.Where(warning => items.Cases.ContainsKey(warning.Case)).ToArray();
         var ofWarnings = Section("at-risk", warnings.Length, warnings.Select(items.DescribeWarning));
-        // what the subject names comes first
+        // the section that the subject line refers to comes first
         MailSection[] first =
             MainReminder is not null ? [ofReminders, ofTasks, ofWarnings]
             : warnings.Any(warning => warning.Case == mail.Cause?.Case) ? [ofWarnings, ofTasks, ofReminders]
@@ -58,7 +58,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         };
     }
 
-    /// <summary>The reminder because of which the email is sent, if it has a line of its own.</summary>
+    /// <summary>The reminder that triggered the email, if it has a separate line.</summary>
     public MorningNotice? MainReminder =>
         mail.Notices.FirstOrDefault(notice => notice.Lead is not null && notice.Case == mail.Cause?.Case);
 
@@ -69,7 +69,8 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
 
     private string Subject(ImmutableArray<MailSection> sections)
     {
-        // the days of the step alone would hide a reminder of a later limit
+        // skip a task with several limits: a subject with only the step's days left would hide a reminder of a later
+        // limit
         if (
             mail.Tasks is [{ Sheet: null, Limits: not { All: [{ Kind: LimitKind.Step }, _, ..] } } task]
             && sections is [{ Items: [{ State.Length: > 0 } only] }]

@@ -182,7 +182,7 @@ internal sealed record MorningItems(
     private string DaysLeftText(TimeLimit limit, WorkingCalendar calendar) =>
         LimitWords.Left(limit.DaysLeft(Day, calendar)).In(Language);
 
-    /// <summary>The rows of a sheet may be at different steps, so a sheet with a name of its own goes by that.</summary>
+    /// <summary>The rows of a sheet may be at different steps, so use the sheet's name if it has one.</summary>
     private string NameOf(MorningTask task, Definition? definition)
     {
         var step = definition?.Nodes.GetValueOrDefault(task.Step);
@@ -199,7 +199,7 @@ internal sealed record MorningItems(
         return Joined(", ", Say($"{sheet.Rows} hồ sơ trên một phiếu", $"{sheet.Rows} cases on one sheet"), unit);
     }
 
-    /// <summary>A case about an organisation already has its name.</summary>
+    /// <summary>Does not repeat the organisation if the case's name already starts with it.</summary>
     private string CaseAndUnit(CaseSummary summary)
     {
         var name = NameOf(summary);

@@ -11,7 +11,10 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// <summary>Gives each reminder and notice its place in a morning email: on the line of the reader's own task, or on a line of its own.</summary>
 internal static class MorningNotices
 {
-    /// <summary>Returns one line for the rows of a shared sheet, with the dates of the first and the news of any.</summary>
+    /// <summary>
+    /// Returns one line for the rows of a shared sheet, with the dates of the first row. The line is marked as new or
+    /// returned if any row is.
+    /// </summary>
     public static MorningTask TaskOf(OwnWork[] rows, IReadOnlyList<CaseNews> news)
     {
         var first = TaskOf(rows[0], news);
@@ -68,12 +71,12 @@ internal static class MorningNotices
         };
     }
 
-    /// <summary>Counts the days anew, because the reminder may have waited.</summary>
+    /// <summary>Recalculates the days left, because the reminder may have waited in the outbox.</summary>
     private static MorningNotice FromReminder(CaseNews news)
     {
         var today = news.Context.AsOf;
         var work = news.Work.Where(item => !IsRestricted(item, news)).ToArray();
-        // the step's own day must not hide an earlier limit
+        // the step's due date must not hide an earlier limit
         var limit =
             news.Limit!.Kind == LimitKind.Step && work is [var only]
                 ? WorkLimits.Compute(only, news.Case, news.Context.Definition!).Binding!

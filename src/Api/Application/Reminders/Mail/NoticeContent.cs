@@ -17,6 +17,7 @@ internal static class NoticeContent
             : new()
             {
                 Language = context.Language,
+                // a merge field may contain text that somebody typed over several lines
                 Subject = notice.Subject.In(context.Language).CollapseWhitespace(),
                 Kind = context.NameOf(notice.Step),
                 Greeting = words.Say("greeting", ("name", context.Name)),
@@ -51,6 +52,4 @@ internal static class NoticeContent
             Button = context.Button(null),
             Footer = words.Say("footer"),
         };
-
-    // a filled value may hold what somebody typed over several lines
 }

@@ -11,12 +11,16 @@ internal static class OutboxRetry
     public const int MaxRefusalsAmongAccepted = 20;
 
     /// <summary>
-    /// The delay for an email at which the server reported a fault of its own. The email may still be the cause, so
+    /// The delay for the email that was being sent when the server reported a server fault. The email may still be the
+    /// cause, so
     /// another email goes first after the pause.
     /// </summary>
     public static TimeSpan AfterServerFault(bool repeated) => repeated ? MaxPause : 2 * SendingRound.Pause;
 
-    /// <summary>An email that the server may have is sent once more, but not while the server is still busy with the first.</summary>
+    /// <summary>
+    /// If it is unknown whether the server received an email, it is sent once more. The delay lets the server finish
+    /// with the first copy.
+    /// </summary>
     public static readonly TimeSpan AfterDoubt = TimeSpan.FromHours(1);
 
     /// <summary>The answer that the outbox shows for a message that fails within this program.</summary>

@@ -7,7 +7,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Reminders.Mail;
 
 /// <summary>
-/// A meeting's agenda as it may leave the portal, by email or in a chat: what the convener typed, and the kinds of
+/// The version of a meeting's agenda that is safe to send by email or in a chat: what the convener typed, and the kinds
+/// of
 /// business that wait for the meeting. It reads no other case, so it cannot name one.
 /// </summary>
 internal static class PublicAgenda

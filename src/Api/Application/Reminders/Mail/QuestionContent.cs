@@ -2,7 +2,9 @@ using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
-/// <summary>The email about a question or its answer. It holds none of their words, because an administrator may read the outbox.</summary>
+/// <summary>
+/// The email about a question or its answer. It contains neither text, because an administrator may read the outbox.
+/// </summary>
 internal static class QuestionContent
 {
     public static MailContent Compose(QuestionMail mail, MailContext context)

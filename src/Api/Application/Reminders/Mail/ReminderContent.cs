@@ -141,7 +141,9 @@ internal static class ReminderContent
         };
     }
 
-    /// <summary>A restricted step: nothing but the number of the case and the day.</summary>
+    /// <summary>
+    /// For a restricted step, the email shows only a neutral step name, the case number and the due date.
+    /// </summary>
     private static MailContent ForRestrictedStep(
         ReminderMail reminder,
         MailContext context,

@@ -11,7 +11,10 @@ internal sealed partial class SendingRound
 
     private const int FullBatch = 200;
 
-    /// <summary>Writing an email costs time. A server that has just refused will probably take only a few.</summary>
+    /// <summary>
+    /// Small, because composing an email takes time, and a server that has just refused will probably accept only a
+    /// few.
+    /// </summary>
     private const int BatchAfterPause = 20;
 
     private readonly MailServerState before;

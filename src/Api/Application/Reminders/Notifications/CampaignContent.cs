@@ -5,7 +5,10 @@ using Procedures.Mails;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>One email that lists everything that a unit has not yet reached in a campaign. There is never an email for each case.</summary>
+/// <summary>
+/// One email that lists all the milestones of a campaign that a unit has not yet reached. There is never an email for
+/// each case.
+/// </summary>
 internal static class CampaignContent
 {
     public static MailContent Compose(

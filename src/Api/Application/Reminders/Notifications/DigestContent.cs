@@ -8,7 +8,9 @@ using Procedures.Mails;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>A leader's morning email: what is late or due soon, the gravest first, one line and one button each.</summary>
+/// <summary>
+/// A leader's morning email: what is late or due soon, the most serious first. Each item has one line and one button.
+/// </summary>
 internal static class DigestContent
 {
     public static MailContent Compose(

@@ -8,11 +8,12 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>A statutory limit at risk, as it concerns one leader on one morning.</summary>
-/// <param name="IsNews">the leader has not read of it, or only while more than a few days remained</param>
+/// <param name="IsNews">the leader has not been warned yet, or was warned earlier and now only a few days
+/// remain</param>
 /// <param name="CausesMail">it cannot wait for the leader's next email</param>
 internal sealed record LimitWarning(MorningWarning Line, bool IsNews, bool CausesMail);
 
-/// <summary>Decides which leader reads of which statutory limit before it ends.</summary>
+/// <summary>Decides which leaders are warned about each statutory limit before it passes.</summary>
 internal sealed class LimitWarnings
 {
     private const int MaxOfOwnStaff = 30;
@@ -45,12 +46,15 @@ internal sealed class LimitWarnings
 
     private OrganisationDirectory Tree => referenceData.Directory;
 
-    /// <summary>Returns the limits that the reader answers for. In a brief, the most urgent ones of lower units follow.</summary>
+    /// <summary>
+    /// Returns the limits for which the reader is responsible. In a brief, the most urgent ones of lower units follow.
+    /// </summary>
     public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ReportedDeadline> told)
     {
         var toldOn = told.Where(line => line.Consequence == Consequence.DueSoon)
             .ToDictionary(line => (line.Case, line.Deadline, line.Due), line => (DateOnly?)line.On);
-        // A province's leaders answer for the heads of all its committees, which would mean an email every day.
+        // A province's leaders are responsible for the heads of all its committees, which would mean an email every
+        // day.
         var leadsProvince = reader.BriefUnit == Tree.Root;
         var looksAhead = reader.IsBriefDue && (leadsProvince || reader.Rhythm == MailRhythm.Weekly);
         Running[] ofStaff =
@@ -87,7 +91,7 @@ internal sealed class LimitWarnings
         }
     }
 
-    /// <summary>Of parallel tasks, the one with the longest way to go gives the reason.</summary>
+    /// <summary>If there are parallel tasks, the risk comes from the one that needs the most days.</summary>
     private Running Judge(OverdueItem item)
     {
         var definition = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
@@ -117,7 +121,10 @@ internal sealed class LimitWarnings
         }
     }
 
-    /// <summary>The assignees' units, and those above up to the first whose head is not involved and which has somebody to warn.</summary>
+    /// <summary>
+    /// Returns the assignees' units and the units above them. It stops at the first unit that has somebody to warn and
+    /// whose head is not involved.
+    /// </summary>
     private IEnumerable<OrganisationId> ResponsibleUnits(OverdueItem item)
     {
         foreach (var place in PlacesOf(item))
@@ -131,7 +138,9 @@ internal sealed class LimitWarnings
         }
     }
 
-    /// <summary>The leaders of an assignee in another branch may not see the case, so the case's own unit stands in.</summary>
+    /// <summary>
+    /// The leaders of an assignee in another branch may not see the case, so the case's own unit is used instead.
+    /// </summary>
     private IEnumerable<OrganisationId> PlacesOf(OverdueItem item) =>
         item
             .Assignees.Select(assignee => assignee.Organisation)
@@ -139,7 +148,9 @@ internal sealed class LimitWarnings
             .DefaultIfEmpty(item.Case.Organisation)
             .Distinct();
 
-    /// <summary>One leader of a unit gets an email for a warning. The others read of it in their next one.</summary>
+    /// <summary>
+    /// One leader of a unit gets an email for a warning. The others see the warning in their next email.
+    /// </summary>
     private PersonId? FirstToWarn(OrganisationId unit, OverdueItem item) =>
         LeadersOf(unit)
             .SelectMany(ofRank => ofRank)
@@ -147,7 +158,7 @@ internal sealed class LimitWarnings
             .Cast<PersonId?>()
             .FirstOrDefault();
 
-    /// <summary>Returns the holders of each leading post, or whoever stands in. The highest post comes first.</summary>
+    /// <summary>Returns the holders of each leading post, or their substitutes. The highest post comes first.</summary>
     private PersonId[][] LeadersOf(OrganisationId unit)
     {
         if (leadersByRank.TryGetValue(unit, out var known))

@@ -32,7 +32,7 @@ public sealed class MorningMails(
     // a margin for an organisation's own days off; the exact day is checked for each line
     private const int MarginDays = 14;
 
-    // after the morning's reminders
+    // the times of the day's three rounds; the first comes after the morning's reminders
     private static readonly TimeSpan Morning = TimeSpan.FromHours(7.75),
         Midday = TimeSpan.FromHours(13.5),
         Evening = TimeSpan.FromHours(16.5);

@@ -23,7 +23,7 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     /// <summary>Earlier emails that no server has taken.</summary>
     public ImmutableArray<OutboxMail> Unsent { get; init; } = [];
 
-    /// <summary>The tasks that they have gained or lost, and have not been told of.</summary>
+    /// <summary>The tasks that they have gained or lost, and have not been notified of.</summary>
     public ImmutableArray<MovedWork> Moves { get; init; } = [];
 
     /// <summary>It is their first working morning of the week.</summary>
@@ -126,8 +126,9 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     }
 
     /// <summary>
-    /// A preset reminder causes no email to a leader if the brief comes before the due date. Otherwise it does if the
-    /// deadline is statutory, or if it is about own work that is not overdue yet and the leader is not behind.
+    /// For a leader, a preset reminder waits for the weekly brief if the brief comes before the due date. Otherwise it
+    /// triggers an email in two cases: the deadline is statutory; or the task is the leader's own, is not overdue yet,
+    /// and the leader is not behind.
     /// </summary>
     private bool WaitsForBrief(CaseNews news, OwnWork[] tasks)
     {

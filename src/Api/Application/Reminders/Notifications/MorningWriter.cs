@@ -104,7 +104,7 @@ public sealed class MorningWriter(
         }
     }
 
-    /// <summary>Drops what waits for somebody who cannot open the pages that an email leads to.</summary>
+    /// <summary>Drops the waiting emails of a person who cannot open the pages that they link to.</summary>
     private Task<bool> DropAsync(MorningRecipient reader, Instant now, CancellationToken cancel)
     {
         var changes = ReplaceUnsent(reader);
@@ -145,7 +145,9 @@ public sealed class MorningWriter(
         return sendable.ToImmutable();
     }
 
-    /// <summary>Whatever is in no email of this round gets a reason, which its case shows.</summary>
+    /// <summary>
+    /// Records a reason for each reminder or notice that no email of this round includes. Its case shows the reason.
+    /// </summary>
     private static void RecordUnsentReasons(MorningRecipient reader, MorningBatch changes)
     {
         var included = changes.Mails.SelectMany(mail => mail.Included);
@@ -180,7 +182,10 @@ public sealed class MorningWriter(
             row.Person is null && posts.Any(post => post.Role == row.Role && post.Organisation == row.Organisation);
     }
 
-    /// <summary>Null when nothing is wrong, nothing has changed, nothing needs the reader, and they have no saved view in it.</summary>
+    /// <summary>
+    /// Null when nothing is wrong, nothing has changed, nothing needs the reader, and the brief includes none of the
+    /// reader's saved views.
+    /// </summary>
     private async Task<Brief?> BriefAsync(MorningRecipient reader, List<OwnWork> ownTasks, MorningRound round)
     {
         var brief = await briefs.WriteAsync(

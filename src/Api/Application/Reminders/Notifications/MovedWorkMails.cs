@@ -10,7 +10,7 @@ using Procedures.Digests;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>
-/// Tells people at once of the tasks that they have gained or lost, if one of them is due by the next working day.
+/// Notifies people at once of the tasks that they have gained or lost, if one of them is due by the next working day.
 /// Other moves wait for the morning email.
 /// </summary>
 [Singleton]
@@ -81,7 +81,9 @@ public sealed class MovedWorkMails(
         return count == 0 && !ofFormerPost ? null : new(count, [.. named.Take(Morning.MaxTasks)], ofFormerPost);
     }
 
-    /// <summary>The morning email's footer would be untrue: this one is also sent on a day off.</summary>
+    /// <summary>
+    /// Replaces the morning email's footer. It would be wrong here, because this email is also sent on days off.
+    /// </summary>
     internal static MailContent? WithFooter(MailContent? content) =>
         content is null
             ? null

@@ -6,7 +6,9 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>Prepares a claimed batch for sending, and settles the emails in it that will not be sent.</summary>
+/// <summary>
+/// Prepares a claimed batch for sending, and records the result of each email in it that will not be sent.
+/// </summary>
 [Singleton]
 public sealed class OutboxBatches(
     Outbox outbox,

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 /// <param name="All">instead, every email that has failed in the last seven days</param>
 public sealed record SendAgainRequest(IReadOnlyList<long>? Ids = null, bool All = false);
 
-/// <param name="Queued">how many emails wait again; restricted ones are not counted</param>
+/// <param name="Queued">how many emails were queued again; restricted ones are not counted</param>
 public sealed record SentAgainView(int Queued);
 
 /// <summary>Sends failed emails again, after an administrator has removed the cause.</summary>

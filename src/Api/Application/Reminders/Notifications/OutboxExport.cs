@@ -6,7 +6,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>The envelopes of emails as a workbook, for administrators; never what an email says.</summary>
+/// <summary>
+/// Exports the envelopes of emails as a workbook for administrators. It never includes their content.
+/// </summary>
 [Singleton]
 internal sealed class OutboxExport(Outbox outbox) : IListExport
 {

@@ -9,7 +9,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>Writes the messages for emails of the outbox, from what their cases say now.</summary>
+/// <summary>Builds the messages for the outbox's emails from the current state of their cases.</summary>
 [Singleton]
 public sealed class OutboxMessages(
     MailSourceStore mailSources,

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>An email's envelope: to whom, about which case, what became of it. Never its text.</summary>
+/// <summary>An email's envelope: its recipient, case and delivery status. It never includes the text.</summary>
 public sealed record EnvelopeView(
     long Id,
     string Kind,

@@ -45,7 +45,9 @@ public sealed class OutboxSender(
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
-    /// <summary>Sends until the queue has run empty, the server takes no more, or the emails of this minute are used up.</summary>
+    /// <summary>
+    /// Sends until the queue has run empty, the server takes no more, or the limit of emails per minute is reached.
+    /// </summary>
     public async Task<OutboxRun> SendDueAsync(CancellationToken cancel = default)
     {
         if (!transport.IsConfigured)
@@ -76,7 +78,7 @@ public sealed class OutboxSender(
         {
             var after = round.End(time.GetUtcNow());
             await PersistAsync(() => server.SaveAsync(after));
-            // the server's words may name an address, so they stay out of the log
+            // the server's reply may contain an email address, so its text is not logged
             if (before.Fault is null && after.Fault is not null)
                 log.LogWarning(
                     "The mail server is not accepting emails (reply {Code} at {Stage}). They remain queued.",
@@ -163,7 +165,10 @@ public sealed class OutboxSender(
         return run;
     }
 
-    /// <summary>Keeps the email at which the server stopped, however long the fault lasts.</summary>
+    /// <summary>
+    /// Requeues the email that was being sent when the server stopped accepting. It is given up only if the email
+    /// itself seems to be the cause.
+    /// </summary>
     private async Task<OutboxRun> RequeueAsync(
         OutboxMail mail,
         string messageId,

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
 
-/// <summary>The words of an email's states and kinds.</summary>
+/// <summary>The display names of an email's states and kinds.</summary>
 public static class OutboxWords
 {
     public const string NoAddress = "no-address";

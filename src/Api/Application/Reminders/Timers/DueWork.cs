@@ -37,12 +37,13 @@ public sealed class DueWork(
 {
     private const int ClaimSize = 1_000;
 
-    // enough to keep the disk busy, few enough that people's own steps get through
+    // enough to keep the disk busy, but not so many that users' actions are blocked
     private const int MaxParallelism = 8;
     private const int RemindersInCommit = 25;
 
     /// <summary>
-    /// Runs everything that is due by <paramref name="now"/> (case time), in the order of a day, until nothing is left. Used when the clock
+    /// Runs everything that is due by <paramref name="now"/> (case time), in the usual daily order, until nothing is
+    /// left. Used when the clock
     /// is moved.
     /// </summary>
     public Task<DueRun> RunDueAsync(Instant now, CancellationToken cancel = default) =>

@@ -101,7 +101,9 @@ public sealed class BoardFigures(
         return await WithReportedFactsAsync(register, unit, on, cancel);
     }
 
-    /// <summary>Returns only the members and the tree. They tell since when the register knows a unit.</summary>
+    /// <summary>
+    /// Returns only the members and the tree. That is enough to find the date from which the register covers a unit.
+    /// </summary>
     public async Task<RegisterFigures> MembersAsync(CancellationToken cancel) =>
         new(
             await members.CurrentAsync(cancel),

@@ -8,7 +8,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Reports.Figures;
 
 /// <summary>
-/// How many members were disciplined in a half-year, in words. Small figures are hidden, and so are figures that would reveal them.
+/// How many members were disciplined in a half-year, as display text. Small figures are hidden, and so are figures that
+/// would reveal them.
 /// </summary>
 /// <param name="Forms">"Khai trừ", and how many</param>
 /// <param name="StruckOff">members who were struck off; this is not discipline and is not in the total</param>

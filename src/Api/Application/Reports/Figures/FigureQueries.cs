@@ -10,8 +10,8 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Reports.Figures;
 
-/// <summary>What the board is asked for.</summary>
-/// <param name="Unit">null: as high as the viewer sees</param>
+/// <summary>Selects the unit, period and grouping of the board.</summary>
+/// <param name="Unit">null: the highest unit that the viewer may see</param>
 /// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20; null or invalid: this year</param>
 /// <param name="By">how the members are split: one of <see cref="FigureSplit.Ways"/></param>
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);

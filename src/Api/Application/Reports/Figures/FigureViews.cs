@@ -2,7 +2,7 @@ using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Reports.Figures;
 
-/// <summary>A line of the board, in words.</summary>
+/// <summary>A line of the board, formatted for display.</summary>
 /// <param name="Counts">what exactly is counted</param>
 /// <param name="Number">"787/1.800", "147.994", "chưa có"</param>
 /// <param name="Percent">truncated after two decimals; null if the number is not a share</param>
@@ -77,7 +77,7 @@ public sealed record FigureBoardView(
     IReadOnlyList<FigureMonthView> Months
 );
 
-/// <summary>Somebody, an organisation, a village or a case behind a number.</summary>
+/// <summary>A person, organisation, village or case that a figure counts.</summary>
 /// <param name="Person">null if the row is not a person</param>
 /// <param name="On">when it happened or is due; null for a figure that counts a current state</param>
 public sealed record FigureRowView(

@@ -3,7 +3,10 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Reports.Figures;
 
-/// <summary>A zero says that nothing was done. Where a unit does not use the procedure behind a figure, the figure says that instead.</summary>
+/// <summary>
+/// If a unit does not use the procedure that feeds a figure, the figure shows "not in use". A zero would suggest that
+/// nothing was done.
+/// </summary>
 public static class FiguresInUse
 {
     public static readonly Text NotInUse = new("chưa áp dụng", "not in use");

@@ -6,7 +6,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>Writes a unit's weekly brief from its figures of now and of the week before.</summary>
+/// <summary>Writes a unit's weekly brief from its current figures and those of the week before.</summary>
 internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWeek)
 {
     public const int MaxNeeds = 3;
@@ -27,7 +27,7 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
     }
 
     /// <param name="tasks">the most urgent of the reader's own work</param>
-    /// <param name="allTasks">how much own work there is</param>
+    /// <param name="allTasks">how many tasks the reader has in total</param>
     public Brief Write(PersonId reader, IReadOnlyList<BriefLine> tasks, int allTasks)
     {
         var news = situation.News(reader);
@@ -84,10 +84,13 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
             : context.Say("Số liệu không đổi", "No change in the figures");
     }
 
-    /// <summary>The unit with the most overdue tasks, then the campaigns that are not on schedule, then further units. It leaves out what the news has.</summary>
+    /// <summary>
+    /// The unit with the most overdue tasks, then the campaigns that are not on schedule, then further units. It omits
+    /// what the news already reports.
+    /// </summary>
     private IEnumerable<BriefLine> ProblemsBelow(PersonId reader)
     {
-        // among equals, the order is that of the headlines
+        // units with the same count keep the order of the headlines
         var byWeakness = situation.Heat.UnitsByWeakness().ToList();
         var ordered = lateUnits
             .OrderByDescending(group => group.Items.Count)

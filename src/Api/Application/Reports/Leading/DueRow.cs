@@ -68,7 +68,10 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
                 : null,
         };
 
-    /// <summary>A rating takes the place of its first row, which is the most urgent one.</summary>
+    /// <summary>
+    /// Merges the rows of each rating into one. The merged row takes the position of the first, which is the most
+    /// urgent.
+    /// </summary>
     private static DueRow[] Fold(IEnumerable<DueRow> rows, Language language) =>
         [
             .. rows.Index()

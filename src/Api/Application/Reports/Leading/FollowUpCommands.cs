@@ -12,7 +12,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <param name="People">whom the leader saw in the preview and ticked</param>
+/// <param name="People">the recipients that the leader selected in the preview</param>
 /// <param name="Asks">the reply that is required</param>
 public sealed record FollowUpRequest(
     OverdueFilter Filter,

@@ -5,8 +5,8 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>What a superior sees beside somebody's task.</summary>
-/// <param name="Tasks">the work items that the deadline limits</param>
+/// <summary>The follow-up link and earlier follow-ups that a leader sees beside somebody's task.</summary>
+/// <param name="Tasks">the work items to which the deadline applies</param>
 /// <param name="Address">the follow-up form; null if all assignees have had a follow-up today</param>
 /// <param name="Earlier">the latest follow-ups and answers, in sentences</param>
 public sealed record FollowUpOffer(

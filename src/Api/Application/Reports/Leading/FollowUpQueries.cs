@@ -28,7 +28,7 @@ public sealed class FollowUpQueries(
     ViewContexts views
 )
 {
-    /// <summary>The most cases in one transaction, because other writers wait for it.</summary>
+    /// <summary>Limits the tasks in one transaction, because other writers must wait for it.</summary>
     public const int MaxTasks = 200;
 
     public async Task<FollowUpPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)

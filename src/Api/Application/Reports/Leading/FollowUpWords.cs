@@ -24,7 +24,9 @@ public static class FollowUpWords
         "Please look into this and let me know the cause and how you plan to address it."
     );
 
-    /// <summary>Who follows up on how much, and whether the recipient still owes a reply.</summary>
+    /// <summary>
+    /// Says who sent the follow-up, how many tasks it covers, and whether the recipient still has to reply.
+    /// </summary>
     public static Text Headline(ReceivedFollowUp received)
     {
         var followUp = received.Urging;

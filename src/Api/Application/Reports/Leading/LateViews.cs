@@ -5,11 +5,11 @@ namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>An assignee with a summary of their overdue tasks.</summary>
 /// <param name="Post">"Cán bộ tổ chức, Đảng bộ xã A"</param>
-/// <param name="Days">working days that their oldest is late</param>
+/// <param name="Days">how many working days their oldest task is overdue</param>
 /// <param name="Address">the list of this work</param>
 public sealed record LateHolderView(int Person, string Name, string Post, int Count, int Days, string Address)
 {
-    /// <summary>Null where the viewer does not lead them.</summary>
+    /// <summary>The follow-up form; null if the viewer does not lead this person.</summary>
     public string? UrgeAddress { get; init; }
 
     public bool IsUrgedToday { get; init; }
@@ -52,6 +52,6 @@ public sealed record LateListView(OrganisationReference Unit, int Count, IReadOn
     /// <summary>The name of the assignee to whom the list is narrowed.</summary>
     public string? Holder { get; init; }
 
-    /// <summary>The viewer leads somebody who holds this work.</summary>
+    /// <summary>The viewer leads at least one assignee of these tasks.</summary>
     public bool MayAct { get; init; }
 }

@@ -30,7 +30,9 @@ internal static class Leadership
             .OrderBy(post => tree.Roles.Find(post.Role)!.Order);
     }
 
-    /// <summary>A leader acts on others within the units that they lead, and never in a case about themselves.</summary>
+    /// <summary>
+    /// A leader may act on other people's tasks in the units that they lead, but never in a case about themselves.
+    /// </summary>
     public static bool MayActOn(this ViewContext context, OverdueItem item, OverdueAssignee assignee) =>
         assignee.Person != context.Viewer.Person
         && item.Subject != context.Viewer.Person

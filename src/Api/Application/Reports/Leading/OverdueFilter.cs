@@ -14,7 +14,9 @@ public sealed record OverdueFilter(OrganisationId Unit)
     /// <summary>Only the unit's own tasks, without those of lower units.</summary>
     public bool Itself { get; init; }
 
-    /// <summary>Work that waits at a higher level counts there, and not in the unit of its case.</summary>
+    /// <summary>
+    /// If true, a task that waits at a higher level is counted at that level, not in the unit of its case.
+    /// </summary>
     public bool WhereHeld { get; init; }
 
     /// <summary>Only the work that waits at a higher level.</summary>

@@ -88,8 +88,8 @@ public sealed class OverdueQueries(
     }
 
     /// <summary>
-    /// Returns the work that a follow-up chooses from. If it is about one case, and nobody whom the viewer leads is late
-    /// with the selected tasks, these are the tasks that still have time.
+    /// Returns the tasks that can be followed up, normally the overdue ones. If the filter names one case, and nobody
+    /// whom the viewer leads is late with the selected tasks, it returns the tasks that are not yet overdue.
     /// </summary>
     internal async Task<OverdueTasks> ToFollowUpAsync(OverdueFilter filter, ViewContext context)
     {

@@ -27,7 +27,7 @@ internal sealed record AssigneeTasks(OverdueAssignee Assignee, IReadOnlyList<Ove
 }
 
 /// <summary>The overdue tasks of one unit, as a line of a summary.</summary>
-/// <param name="Days">working days that the oldest is late</param>
+/// <param name="Days">how many working days the oldest task is overdue</param>
 internal sealed record OverdueGroup(OverdueFilter Filter, IReadOnlyList<OverdueItem> Items, int Days)
 {
     public AssigneeTasks? MainAssignee => AssigneeTasks.Group(Items).FirstOrDefault();

@@ -8,10 +8,15 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>One unit's figures in words, for the dashboard, the unit page and the weekly brief.</summary>
+/// <summary>
+/// One unit's figures with their display texts, for the dashboard, the unit page and the weekly brief.
+/// </summary>
 internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, OverdueTasks Late, ViewContext Context)
 {
-    /// <summary>By parent. A unit that was merged or dissolved stays for a year, because what it did is still counted above it.</summary>
+    /// <summary>
+    /// A merged or dissolved unit stays in this lookup for a year, because its results still count in its parent's
+    /// figures.
+    /// </summary>
     private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> Children = new(
         (tree, day, _) =>
             tree

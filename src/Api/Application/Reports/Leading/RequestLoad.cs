@@ -5,7 +5,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>Counts the requests that cells got, from whichever committee, so that a leader sees who is asked too much.</summary>
+/// <summary>
+/// Counts the report requests that cells received from any committee, so that a leader sees which cells get too many.
+/// </summary>
 [Singleton]
 public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
 {
@@ -13,8 +15,8 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
         InYear = "requests-year";
 
     /// <summary>
-    /// Returns a function that gives the figures of a unit within <paramref name="top"/>. A committee has the numbers of its most asked
-    /// cell. There are no figures until somebody has asked in this year.
+    /// Returns a function that gives the figures of a unit within <paramref name="top"/>. For a committee, they are the
+    /// highest counts among its cells. There are no figures until a cell has received a request this year.
     /// </summary>
     internal async Task<Func<OrganisationId, UnitFigure[]>> ReadAsync(OrganisationId top, ViewContext context)
     {

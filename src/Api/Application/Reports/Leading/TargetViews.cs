@@ -18,7 +18,7 @@ internal static class TargetViews
         var admittedLastYear = metrics.Admitted(unit, lastYear);
         var pace = overview.Pace;
 
-        // a typed or locked number has no admission dates, so it has no curve and no pace
+        // a typed or locked number has no admission dates, so it has no chart and no forecast
         var isCounted = admitted.Address is not null;
         var window = TargetPace.Window(today, context.Rules.GetValue(PaceDays, today).Count);
         var forecast =

@@ -9,7 +9,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>What the units have entered about the admissions of a year.</summary>
-/// <param name="Reported">the numbers that somebody typed or locked. They win over the register, as on the board</param>
+/// <param name="Reported">the numbers that somebody typed or locked. They take precedence over the register, as on the
+/// board</param>
 internal sealed record AdmissionEntries(
     FigurePeriod Year,
     IReadOnlyDictionary<OrganisationId, long> Targets,

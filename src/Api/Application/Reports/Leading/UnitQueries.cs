@@ -10,7 +10,9 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>The page of a unit and its lists. Each answers null for a unit that the viewer does not see.</summary>
+/// <summary>
+/// The page of a unit and its lists. Each query returns null for a unit that the viewer does not see.
+/// </summary>
 [Singleton]
 public sealed class UnitQueries(
     UnitMetricsReader metricsReader,
@@ -165,7 +167,7 @@ public sealed class UnitQueries(
     internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context) =>
         await OverviewsOfPage.GetAsync(unit, async () =>
         {
-            // first, because the figures of meetings then find it read
+            // read the overdue tasks first: the meeting figures need them too, and then get them from the page's cache
             var overdue = await late.ReadAsync(unit);
             return new Overview(unit, await metricsReader.ReadAsync(unit), overdue, context);
         }) with

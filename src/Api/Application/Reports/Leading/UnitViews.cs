@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>Words that begin with a number, and the list that the number counts.</summary>
+/// <summary>A text that begins with a number, and the address of the list that the number counts.</summary>
 public sealed record CountLink(string Words, string? Address);
 
 /// <param name="Number">"24/28", "3", "chưa có"</param>
@@ -52,7 +52,9 @@ public sealed record TargetView(
     DateOnly Today
 )
 {
-    /// <summary>In the first weeks of a year it judges the last one.</summary>
+    /// <summary>
+    /// The status against the plan. In the first weeks of a year, it is the status of last year's result.
+    /// </summary>
     public Signal Signal { get; init; }
 
     /// <summary>How last year ended. Null after the first weeks of a year.</summary>
@@ -61,7 +63,9 @@ public sealed record TargetView(
     /// <summary>The number planned up to today; null without a target.</summary>
     public long? Planned { get; init; }
 
-    /// <summary>On 31 December at this pace; null where the register does not know the pace.</summary>
+    /// <summary>
+    /// The expected total on 31 December at the current pace; null where the register does not know the pace.
+    /// </summary>
     public long? Forecast { get; init; }
 
     /// <summary>How the plan and the forecast are calculated.</summary>

@@ -37,7 +37,7 @@ internal static class AnswerSums
         if (missing.Count == 0)
             return new(asked.Count, answered, 0, words);
 
-        // a unit that was asked directly stands for more than one below it
+        // name the units that were asked directly first, because they matter more than the units below them
         var named = missing
             .OrderBy(part => part.Row.Asking != asked[0].Row.Asking)
             .Take(MaxNamed)

@@ -24,7 +24,7 @@ public sealed record RelativePeriod(string Id, Text Name, int Months, int Back)
     }
 }
 
-/// <summary>A known figure with one of the periods for which it can be had.</summary>
+/// <summary>A known figure with one of the periods for which it is available.</summary>
 public sealed record OfferedFigure(KnownFigure Figure, RelativePeriod? Period)
 {
     public string Key => Period is null ? Figure.Id : $"{Figure.Id}/{Period.Id}";
@@ -52,7 +52,10 @@ internal sealed record AskedFigure(string Id, RelativePeriod? Period)
             ? new(id, found)
             : new(key, null);
 
-    /// <summary>Returns the days that are counted. A state is counted today, and after the request's last day on that day.</summary>
+    /// <summary>
+    /// Returns the days that are counted. A figure without a period is counted as of today, or as of the request's due
+    /// date once that has passed.
+    /// </summary>
     public FigurePeriod PeriodFor(DateOnly sentOn, DateOnly due, DateOnly today) =>
         Period?.From(sentOn) ?? (today <= due ? FigurePeriod.Year(today.Year) : FigurePeriod.YearTo(due));
 }

@@ -4,7 +4,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Reports.Requests;
 
-/// <summary>The answer to a question that nobody is asked.</summary>
+/// <summary>An answer that the system computes from a known figure, so no unit is asked for it.</summary>
 /// <param name="Source">"theo hệ thống, ngày 05/01/2026"</param>
 internal sealed record CountedAnswer(
     AnswerSumView Total,
@@ -16,7 +16,7 @@ internal sealed record CountedAnswer(
 [Singleton]
 public sealed class RequestFigures(KnownFigureQueries known)
 {
-    /// <summary>Lists what a request that is sent on a day can have without asking.</summary>
+    /// <summary>Lists the known figures that a request sent on this day can include without asking the units.</summary>
     public OfferedFigure[] ChoicesOn(DateOnly day) =>
         [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(OfferedFigure.List)];
 
@@ -87,7 +87,7 @@ public sealed class RequestFigures(KnownFigureQueries known)
         return ViewOf(total, context);
     }
 
-    /// <summary>The whole of a share is its one part.</summary>
+    /// <summary>For a share such as 38/40, the denominator is returned as the view's only part.</summary>
     private static AnswerSumView ViewOf(KnownValue value, ViewContext context) =>
         new(
             value.N,

@@ -24,15 +24,17 @@ internal sealed record ReadRequest(
     /// <summary>The committee whose request it is. It is above the asker if the asker has passed the request on.</summary>
     public OrganisationId FirstAsker { get; init; } = Asker;
 
-    /// <summary>The units are not all that the asker has: some were chosen, or the viewer sees only some.</summary>
+    /// <summary>
+    /// True if the units are only some of the asker's: the asker chose them, or the viewer sees only these.
+    /// </summary>
     public bool IsOfSomeUnits { get; init; }
 
     public List<UnitAnswer> Parts => field ??= UnitAnswer.PartsOf(Units);
 }
 
 /// <summary>
-/// Reads a request for a viewer, who gets the answers of their own units and of those below them. It reads one short row for each
-/// unit, in one statement for each level, and no answer's case.
+/// Reads a request for a viewer, who gets the answers of their own units and of those below them. It reads one short
+/// row for each unit, with one statement for each level. It never loads the cases of the answers.
 /// </summary>
 [Singleton]
 public sealed class RequestReader(CampaignAccess access, AnswerStore answers, CaseStore cases)

@@ -4,7 +4,7 @@ using Procedures.Requests;
 
 namespace Procedures.Api.Application.Reports.Requests;
 
-/// <summary>Where a unit's answer stands. Those that need attention most come first.</summary>
+/// <summary>The status of a unit's answer. Those that need attention most come first.</summary>
 public enum AnswerStatus
 {
     Overdue,
@@ -68,7 +68,7 @@ public sealed record UnitAnswerView(
     public bool MayReturn { get; init; }
 }
 
-/// <param name="Cells">by the list's columns</param>
+/// <param name="Cells">in the order of the list's columns</param>
 public sealed record ListedAnswerView(OrganisationReference Unit, string? Case, IReadOnlyList<string> Cells);
 
 /// <summary>The rows of all units' tables, or their texts or files, as one list.</summary>

@@ -41,7 +41,7 @@ internal static class Readings
     /// <summary>
     /// A place must not take a word from the person's name beside it. In "Huỳnh Thị thôn 3", "Thị" is not the beginning of a commune
     /// "Phú Thịnh", and in "Lê Thị Kim thôn 3", "Kim" is not half of "Kim Sơn". So the word at the border must be a whole word of the
-    /// place's own name, or stand beside its neighbour in a name above it.
+    /// place's own name, or be next to the same word in the names of the place and its parents.
     /// </summary>
     private static bool BeginsName(string[] words, OrganisationId place, ViewContext context) =>
         OrganisationSearch.HasOwnWord(place, words[0], context)

@@ -41,7 +41,7 @@ public sealed class SearchQueries(
         if (hasColon && await ByTitleAsync(search) is { } titled)
             return titled;
 
-        // the names are read while the places are looked for
+        // start the search for members now, so that it runs while the places are matched
         var hasNumber = plain.What.Any(char.IsDigit);
         var findingMembers = hasNumber || search.Text.Paper is not null ? null : MembersAsync(plain, context);
 
@@ -292,7 +292,7 @@ public sealed class SearchQueries(
             select page.Hit;
     }
 
-    /// <summary>One request with its words taken apart.</summary>
+    /// <summary>A search request with its parsed text.</summary>
     private sealed record ParsedSearch(SearchRequest Request, SearchText Text, ViewContext Context)
     {
         /// <summary>The organisations that the filter selects; null if there is no such filter.</summary>

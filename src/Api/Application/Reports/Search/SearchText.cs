@@ -13,7 +13,7 @@ public sealed record TypedCaseNumber(string Prefix, string Rest);
 /// <param name="Series">as typed: "QĐ/ĐU"; empty where none was</param>
 public sealed record TypedPaperNumber(int Serial, string Series);
 
-/// <summary>What was typed into the search, taken apart: the number of a case or a paper, a time, and the other words.</summary>
+/// <summary>The parsed search text: the number of a case or a paper, a time, and the other words.</summary>
 public sealed partial record SearchText(string Words)
 {
     public const int MaxLetters = 200;
@@ -107,7 +107,7 @@ public sealed partial record SearchText(string Words)
     [GeneratedRegex(@"[^\p{L}\p{M}0-9/.'’-]+")]
     private static partial Regex NonWordCharacters();
 
-    /// <summary>Word puts these in place of a hyphen.</summary>
+    /// <summary>Matches any dash. Microsoft Word often replaces a typed hyphen with one.</summary>
     [GeneratedRegex(@"\p{Pd}")]
     private static partial Regex Dash();
 

@@ -9,7 +9,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Reports.Search;
 
-/// <summary>Finds words in the forms and papers of the ordinary cases of the viewer's units, and quotes the place.</summary>
+/// <summary>
+/// Finds words in the forms and papers of the ordinary cases of the viewer's units, and quotes the matching passage.
+/// </summary>
 [Singleton]
 public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceDataCache referenceData)
 {
@@ -22,7 +24,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
 
     internal Task<bool> IsBehindAsync() => texts.IsBehindAsync();
 
-    /// <param name="found">what the search has found otherwise. Its cases are not listed again</param>
+    /// <param name="found">the other results of the search. Its cases are not listed again</param>
     internal async Task<HitGroup> FindAsync(IndexQuery query, SearchView found, int limit, ViewContext context)
     {
         query = query with { Organisations = query.Organisations ?? InReach(context) };
@@ -91,7 +93,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         );
     }
 
-    /// <summary>The words in their typed order count most.</summary>
+    /// <summary>Scores a part of a text. It scores highest if it has the words together in their typed order.</summary>
     private static int Closeness(string[] text, string[] words) =>
         text.AsSpan().IndexOf(words) >= 0 ? int.MaxValue : words.Count(text.Contains);
 

@@ -112,7 +112,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
     private static List<Fields> Listed(IEnumerable<string> sentences) =>
         [.. sentences.Select(words => new Fields { ["words"] = words })];
 
-    /// <summary>A change is given only between two whole counts.</summary>
+    /// <summary>The change is shown only if both values are complete counts, not shares or partial counts.</summary>
     private static Fields RowOf(KnownFigureView figure, KnownValue before, bool isComparable)
     {
         var now = figure.Total;

@@ -20,7 +20,9 @@ public sealed record UpwardReport(OrganisationReference Unit, UpwardPeriod Perio
     public string Title => $"Báo cáo {Period.Name.Vi}, {Unit.Name}";
 }
 
-/// <summary>Drafts a unit's report for a period from its records. The judgement and the next tasks are left to be typed.</summary>
+/// <summary>
+/// Drafts a unit's report for a period from its records. The user still has to type the assessment and the next tasks.
+/// </summary>
 [Singleton]
 public sealed class UpwardReports(
     UpwardFigures figures,

@@ -40,7 +40,8 @@ internal static class DatedLines
             YearCase[] own = [.. cases[member.Id]];
             if ((watched?.Due?.Evaluate(values).Day ?? opens) is not { } day)
                 scope.Undated.Add((name, member));
-            // a day that is only an opening says nothing about what is left to do
+            // if the day is only the opening date and the member has no open case, nothing shows that work is still
+            // pending
             else if (scope.Shows(day, isPending: watched is not null || own.Length > 0))
                 entries.Add(
                     new(member.Cell, day, scope.StateOf(definition, member.Cell, own))

@@ -18,7 +18,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
     public (string Kind, string Value)[] Planning { get; } =
         opening is null ? [] : [.. Outlook.RecordsPlanning(opening)];
 
-    /// <summary>The suggested campaign that opens the cases. Its season is theirs.</summary>
+    /// <summary>The suggested campaign that opens the cases. Its dates also apply to those cases.</summary>
     private RecurringLines? Campaign { get; init; }
 
     private bool ListsMembers { get; } =
@@ -67,7 +67,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         {
             var casesAt = cases[period.Id].ToLookup(row => row.Organisation);
             var usualDays = await DaysAsync(scope.Unit, period);
-            // without a case, a period that is over was not kept in this system
+            // a past period without a case was not handled in this system, so no case is expected
             var expected = (usualDays.Closes ?? period.End) < scope.Today ? [] : places;
             var entries = new List<YearEntry>();
             foreach (var place in expected.Union(casesAt.Select(at => at.Key)))

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Reports.Years;
 
-/// <summary>How far an entry of the year is.</summary>
+/// <summary>The progress of an entry of the year.</summary>
 public enum YearState
 {
     /// <summary>It has no case yet.</summary>
@@ -32,7 +32,7 @@ internal sealed record YearLine(string Key, Text Name, Definition? Definition, I
 }
 
 /// <summary>One thing that an organisation has to do.</summary>
-/// <param name="Due">its day, or else the last day of its time</param>
+/// <param name="Due">its day, or else the last day of its period</param>
 internal sealed record YearEntry(OrganisationId Place, DateOnly Due, YearState State)
 {
     /// <summary>False if only the period is known.</summary>

@@ -11,7 +11,9 @@ namespace Procedures.Api.Application.Reports.Years;
 [Singleton]
 public sealed class YearQueries(YearSources sources, MemberReads reads, ViewContexts views)
 {
-    /// <summary>How many years before and after this one can be shown. Rules and calendars are known for no longer.</summary>
+    /// <summary>
+    /// How many years before and after this one can be shown. Rules and calendars are not known beyond that.
+    /// </summary>
     public const int YearsAround = 5;
 
     /// <summary>Returns null if the viewer may not see the unit.</summary>

@@ -23,13 +23,15 @@ internal sealed class YearRows(YearScope scope)
         var name = Context.Say(line.Name);
         if (line.Period is not { } period)
             return name;
-        // the page names the year, a heading the month, and the row's day the round
+        // the period's name is redundant for a year (the page shows it), a month (the heading shows it) or a round (the
+        // row's day shows it)
         var isPlain =
             period.Id == $"{scope.Year}" || period.Start.AddMonths(1) > period.End || period.Id == period.End.ToIso();
         return isPlain && !withMonth ? name : $"{name}, {Context.Say(period.Name)}";
     }
 
-    /// <param name="withMonth">the row does not stand under its month</param>
+    /// <param name="withMonth">true if the row is not listed under its month's heading, so its title must name the
+    /// period</param>
     public IEnumerable<YearRow> Build(YearLine line, bool withMonth)
     {
         var title = TitleOf(line, withMonth);
@@ -95,7 +97,7 @@ internal sealed class YearRows(YearScope scope)
         return Context.Say($"{Context.Number(entries.Count)} {vi}", Plural.Format(entries.Count, en));
     }
 
-    /// <param name="title">null inside a line, where the row is called by its member or its organisation</param>
+    /// <param name="title">null inside a line, where the row's title is the name of its member or organisation</param>
     private YearRow RowOf(YearLine line, YearEntry entry, string? title)
     {
         var name = entry is { Person: { } person, Name: { } own } ? NameOf(person, own) : entry.Name;
@@ -141,7 +143,10 @@ internal sealed class YearRows(YearScope scope)
             yield return Context.Say($"và {Context.Number(more)} đảng viên khác", $"and {Context.Number(more)} more");
     }
 
-    /// <summary>An open case is late by its own deadlines. Without them the entry's last day decides, unless it is a member's day.</summary>
+    /// <summary>
+    /// An entry is late if a deadline of its cases has passed. If they have none, it is late after its last day, unless
+    /// it is about a member.
+    /// </summary>
     private bool IsLate(YearEntry entry)
     {
         if (entry.State is not (YearState.Ahead or YearState.Open) || !scope.Within.Contains(entry.Place))

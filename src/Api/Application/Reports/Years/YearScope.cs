@@ -13,10 +13,12 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
     /// <summary>Above this many organisations, only counts are shown, and the members are not read cell by cell.</summary>
     private const int MostInDetail = 150;
 
-    /// <summary>The current year also looks this far back and ahead, so that nothing is lost at its turn.</summary>
+    /// <summary>
+    /// The current year also looks this far back and ahead, so that nothing is missed around the new year.
+    /// </summary>
     private const int MonthsAround = 3;
 
-    // a province asks these for thousands of cells in every month
+    // cached, because a province's page needs these for thousands of cells in every month
     private readonly Dictionary<OrganisationId, string> types = [];
     private readonly Dictionary<(string Procedure, OrganisationId Place), bool> inUse = [];
 

@@ -18,7 +18,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Reports.Years;
 
-/// <summary>Reads what a unit's year follows from: the workflows, the register and the cases. Restricted procedures are left out.</summary>
+/// <summary>
+/// Reads the data for a unit's year: the workflows, the register and the cases. Restricted procedures are left out.
+/// </summary>
 [Singleton]
 public sealed class YearSources(
     IDatabase database,
@@ -73,7 +75,7 @@ public sealed class YearSources(
         var shown = recurring.Select(procedure => procedure.Definition).Concat(daily).Concat(congresses);
         foreach (var others in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), alike => alike.Key))
         {
-            // the workflow of an answer is inside another, and only its cases name it
+            // The workflow of an answer is nested in another workflow, so find it through one of its cases.
             if (referenceData.Current.Definitions.Find(others.Last().Version) is not { } definition)
                 continue;
             lines.AddRange(
@@ -152,7 +154,10 @@ public sealed class YearSources(
         return line with { Entries = [.. line.Entries.Select(OnItsDay)] };
     }
 
-    /// <summary>The engine plans with a rule's usual day where an organisation has none. The year does not show that guess.</summary>
+    /// <summary>
+    /// Finds the organisations that have not recorded their day. The engine plans with the rule's usual day for them,
+    /// but the year does not show that guess.
+    /// </summary>
     private async Task<Func<OrganisationId, bool>> LacksDayAsync(
         RecurringLines procedure,
         YearScope scope,
@@ -177,7 +182,10 @@ public sealed class YearSources(
         return lacking.Contains;
     }
 
-    /// <summary>A wide unit reads only the members in the state that the condition requires, and nobody if it requires none.</summary>
+    /// <summary>
+    /// For a wide scope, reads only the members in the state that the start condition requires. Reads nobody if the
+    /// condition requires no state.
+    /// </summary>
     private async Task<IEnumerable<MemberRecord>> MembersAsync(
         DailyStart daily,
         YearScope scope,

@@ -26,7 +26,7 @@ public sealed record YearMonth(DateOnly First, IReadOnlyList<YearRow> Rows)
 /// <summary>The units or members of one line of a committee's year.</summary>
 public sealed record YearLineView(OrganisationReference Unit, string Title, IReadOnlyList<YearRow> Rows);
 
-/// <summary>An entry, or a count of like entries.</summary>
+/// <summary>An entry, or a count of similar entries.</summary>
 public sealed record YearRow(string Title)
 {
     /// <summary>Null if no single day is known.</summary>
@@ -40,7 +40,9 @@ public sealed record YearRow(string Title)
     /// <summary>Its time is over, and it is not finished.</summary>
     public bool IsLate { get; init; }
 
-    /// <summary>Its case, its units, or the page that starts it. Null if the viewer can do nothing yet.</summary>
+    /// <summary>
+    /// The link to its case, to its units, or to the page that starts it. Null if the viewer can do nothing yet.
+    /// </summary>
     public string? Address { get; init; }
 
     /// <summary>The address starts a case.</summary>

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>Says in words how a changed value judges a case.</summary>
+/// <summary>Describes how a changed rule value affects a case.</summary>
 internal static class AffectedCaseViews
 {
     public static AffectedCaseView Build(FoundCase found, Reassessed finding, ViewContext context)

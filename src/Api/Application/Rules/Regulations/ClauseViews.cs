@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Rules.Regulations;
 /// <summary>Shows clauses of a regulation.</summary>
 internal static class ClauseViews
 {
-    /// <summary>Some clauses under their headings.</summary>
+    /// <summary>Builds the views of the main clauses, with their headings and neighbours.</summary>
     /// <param name="neighbours">how many clauses to show before and after each</param>
     public static ClauseView[] Build(RegulationText text, int[] main, int neighbours)
     {

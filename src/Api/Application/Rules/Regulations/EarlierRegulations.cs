@@ -7,7 +7,10 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>Reads the regulations that an earlier release has stored without looking for secrecy marks. Until then, nobody sees their text.</summary>
+/// <summary>
+/// Reads again the regulations that an earlier release stored without checking them for secrecy marks. Nobody sees
+/// their text until that is done.
+/// </summary>
 [Singleton]
 public sealed class EarlierRegulations(
     IDatabase database,
@@ -38,7 +41,9 @@ public sealed class EarlierRegulations(
             }
     }
 
-    /// <summary>Papers cite a text that is ready from now on, so earlier ones stay as they are.</summary>
+    /// <summary>
+    /// Stores the result. If the text is ready, new papers cite it, and earlier papers do not change.
+    /// </summary>
     /// <returns>false if the text was removed or read by another host meanwhile</returns>
     private async Task<bool> StoreAsync(
         ITransaction transaction,
@@ -62,7 +67,10 @@ public sealed class EarlierRegulations(
         return true;
     }
 
-    /// <summary>Only its number and date were stored. An unknown text gets the type of its successor.</summary>
+    /// <summary>
+    /// Returns the document that the regulation replaces. Only that document's number and date were stored, so an
+    /// unknown one gets the regulation's type.
+    /// </summary>
     private Generation? ReplacedBy(StoredRegulation regulation)
     {
         if (regulation.Replaces is not { } name)

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Rules.Regulations;
 /// <summary>The documents that values cite or that the office has uploaded.</summary>
 internal static class KnownDocuments
 {
-    /// <summary>Those that a new text may replace, the newest first.</summary>
+    /// <summary>Lists the documents that a new text may replace, the newest first.</summary>
     public static LegalBasis[] All(ReferenceData data, DateOnly today)
     {
         var cited = data

@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>The cases that some rule values judge differently than the values with which they ran.</summary>
+/// <summary>The cases whose deadlines or votes have a different result under the new rule values.</summary>
 /// <param name="Rules">the values, in words</param>
 /// <param name="IsComplete">false if only the newest cases were judged, or only the first findings are listed; the export has all</param>
 public sealed record ReassessmentView(
@@ -40,7 +40,9 @@ public sealed record AffectedCaseView(
         Moved = "moved";
 }
 
-/// <summary>Lists what a changed value means for the past. It works from recorded facts, and changes no case.</summary>
+/// <summary>
+/// Lists how a changed rule value affects what has already happened. It works from recorded facts, and changes no case.
+/// </summary>
 [Singleton]
 public sealed class Reassessments(
     ReassessmentStore store,
@@ -102,7 +104,7 @@ public sealed class Reassessments(
         }
     }
 
-    /// <summary>Judges by an override that is not stored yet.</summary>
+    /// <summary>Reassesses the cases under an override that is not stored yet.</summary>
     internal Task<ReassessmentView> PreviewAsync(
         Viewer viewer,
         OverrideEntry entry,

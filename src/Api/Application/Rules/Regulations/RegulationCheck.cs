@@ -7,7 +7,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>A regulation with the values that rest on it.</summary>
+/// <summary>A regulation with the rule values that are based on it.</summary>
 internal sealed record RegulationCheck(
     StoredRegulation Regulation,
     RegulationText Text,
@@ -41,7 +41,9 @@ internal sealed record CheckedValue(
     /// <summary>Null while nobody has decided.</summary>
     public string? Decision { get; init; }
 
-    /// <summary>It was changed according to the regulation, but from a day before that is in force.</summary>
+    /// <summary>
+    /// The value was changed to follow the regulation, but the change starts before the regulation is in force.
+    /// </summary>
     public bool BeginsEarly { get; init; }
 
     public int? Passage => Match.Passages is [var best, ..] ? best : null;

@@ -9,7 +9,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Rules.Regulations;
 
 /// <summary>
-/// Finds the values that rest on a regulation, and their passages. Nothing of this is stored. A decided value is one
+/// Finds the values that are based on a regulation, and their passages. The result is not stored. A decided value is
+/// one
 /// whose override cites the regulation, and the cited clause is its pinned passage.
 /// </summary>
 [Singleton]
@@ -72,7 +73,7 @@ public sealed class RegulationChecks(
             .ToHashSet();
         var likely = values.FindAll(value => Cites(value) || IsLikelyAssumed(value));
         var matches = PassageMatcher.Match(text, likely.ConvertAll(value => value.Sought));
-        // words alone make a doubtful match
+        // A value that cites no text is matched only by its words, so its match is always doubtful.
         return
         [
             .. likely.Zip(matches, (value, match) =>
@@ -138,7 +139,9 @@ public sealed class RegulationChecks(
             : value.Sought;
     }
 
-    /// <summary>That happens if the first day is corrected to a later one after the value was changed.</summary>
+    /// <summary>
+    /// This happens if somebody changes the value, and then moves the regulation's first day to a later date.
+    /// </summary>
     private static bool IsChangedBeforeFirstDay(CheckedValue value, StoredRegulation regulation, ReferenceData data)
     {
         var dayBefore = regulation.Edition.FirstDay.AddDays(-1);
@@ -149,7 +152,9 @@ public sealed class RegulationChecks(
             && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 
-    /// <summary>Compares a decided value with what held on that day before the regulation was used.</summary>
+    /// <summary>
+    /// Compares a decided value with the value that applied on that day before the regulation was used.
+    /// </summary>
     private static string DecisionOf(CheckedValue value, ReferenceData data)
     {
         var name = DocumentName.From(value.Held.Basis!);

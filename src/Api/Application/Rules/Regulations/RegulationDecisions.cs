@@ -13,7 +13,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>Stores what a person decides about values. Confirming one and taking the text's are ordinary overrides.</summary>
+/// <summary>
+/// Stores what a person decides about values. Confirming a value, or replacing it with the quantity in the text, stores
+/// an ordinary override.
+/// </summary>
 [Singleton]
 public sealed class RegulationDecisions(
     IDatabase database,
@@ -150,13 +153,15 @@ public sealed class RegulationDecisions(
         return entry;
     }
 
-    /// <param name="position">among the quantities of the value's passage; null: the suggested one</param>
+    /// <param name="position">an index into the quantities of the value's passage; null: the suggested one</param>
     internal static StatedQuantity? QuantityOf(RegulationText text, CheckedValue value, int? position) =>
         position is { } index && value.Passage is { } passage
             ? text.Quantities[passage].ElementAtOrDefault(index)
             : value.Match.Stated;
 
-    /// <summary>Goes through the rule's own form, so that its checks apply and its sentence follows.</summary>
+    /// <summary>
+    /// Builds the new content through the rule's form, so that the form validates it and updates the rule's sentence.
+    /// </summary>
     private JsonElement? ContentWith(Quantity stated, CheckedValue value)
     {
         var (kind, key, current) = (value.Thing.Kind, value.Thing.Key, value.Held.Content);
@@ -173,7 +178,9 @@ public sealed class RegulationDecisions(
         return form.IsValid ? kind.Read(key, form.Data, current, context).Content : null;
     }
 
-    /// <summary>The override also covers later days that only carried the old text forward. It ends where a newer source begins.</summary>
+    /// <summary>
+    /// The override also replaces later periods, and ends before the first period that cites a newer document.
+    /// </summary>
     private static DateOnly? LastDayOf(CheckedValue value, DateOnly issued)
     {
         var newer = value.Thing.Laid.FirstOrDefault(period => period.From > value.From && period.Basis?.Date > issued);

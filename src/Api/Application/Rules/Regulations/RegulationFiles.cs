@@ -73,7 +73,9 @@ public sealed class RegulationFiles(UploadParser parser)
         return new RegulationContent(clauses, text.Pages.Count, blankPages);
     }
 
-    /// <summary>In garbled letters no quantity would be found, and so no difference.</summary>
+    /// <summary>
+    /// Detects garbled text, in which the check would find no quantities and so report no differences.
+    /// </summary>
     internal static bool IsVietnamese(IEnumerable<TextPage> pages)
     {
         string[] lines = [.. pages.SelectMany(page => page.Lines).Select(line => Spelling.Normalize(line.Text))];

@@ -86,7 +86,7 @@ public sealed class RegulationQueries(
             ? [.. value.Match.Passages.Skip(1)]
             : PassageMatcher.Search(text, search, SearchResults);
         var view = ViewOf(value, stated, check, views.Context(viewer, language));
-        // whoever chooses a passage outside the cited clause asks for another citation
+        // If the person chose a passage outside the cited clause, propose that passage as the citation.
         if (
             choice.Passage is not null
             && value.Passage is { } picked

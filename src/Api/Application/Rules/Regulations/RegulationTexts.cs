@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Rules.Regulations;
 /// <param name="Clauses">empty if the text has no such clause</param>
 public sealed record CitedPassageView(string Rule, string Words, string Citation, IReadOnlyList<ClauseView> Clauses);
 
-/// <summary>Gives the clauses of uploaded regulations. Those never change, so the texts in use stay in memory.</summary>
+/// <summary>Loads the clauses of uploaded regulations. Clauses never change, so the texts in use are cached.</summary>
 [Singleton]
 public sealed class RegulationTexts(RegulationStore regulations, ReferenceDataCache referenceData, CaseClock clock)
 {
@@ -60,7 +60,10 @@ public sealed class RegulationTexts(RegulationStore regulations, ReferenceDataCa
         return cached[regulation.Id] = new(JsonSerializer.Deserialize<ImmutableArray<Clause>>(json));
     }
 
-    /// <summary>A value that a case has recorded may have been confirmed since, by a text that the office has.</summary>
+    /// <summary>
+    /// Finds the version of a value that cites an uploaded text. It tries the version that the case recorded, then the
+    /// current version if that has the same content.
+    /// </summary>
     private RuleValue? ValueWithText(string? rule)
     {
         var data = referenceData.Current;

@@ -105,7 +105,7 @@ public sealed class RegulationUploads(
     }
 
     /// <summary>Corrects what was entered about a text. Decided values and issued papers stay as they are.</summary>
-    /// <param name="request">what is null stays as it is</param>
+    /// <param name="request">fields that are null keep their stored values</param>
     public async Task<Refusal?> CorrectAsync(
         Viewer viewer,
         string id,

@@ -7,8 +7,8 @@ namespace Procedures.Api.Application.Rules.Regulations;
 /// <summary>What is known about an uploaded text. Days are written as 2026-09-01.</summary>
 /// <param name="Date">the day on which it was issued</param>
 /// <param name="Replaces">the number and date of the text that it replaces: "294-QĐ/TW, 26-5-2025"</param>
-/// <param name="Type">such as "Quy định"; null: as the replaced text</param>
-/// <param name="Issuer">null: as the replaced text</param>
+/// <param name="Type">such as "Quy định"; null: the type of the replaced text</param>
+/// <param name="Issuer">null: the issuer of the replaced text</param>
 public sealed record RegulationRequest(
     string? Number,
     string? Date,
@@ -58,9 +58,11 @@ public sealed record RegulationView(
     }
 }
 
-/// <summary>The values that rest on a regulation, each with its passage. Both lists are empty until the text is ready.</summary>
+/// <summary>
+/// The values that are based on a regulation, each with its passage. Both lists are empty until the text is ready.
+/// </summary>
 /// <param name="Values">those of the procedures in use come first</param>
-/// <param name="UnusedLimits">time limits in the text that no value stands for</param>
+/// <param name="UnusedLimits">time limits in the text that match no value</param>
 public sealed record RegulationCheckView(
     RegulationView Regulation,
     IReadOnlyList<CheckedValueView> Values,
@@ -71,7 +73,7 @@ public sealed record RegulationCheckView(
 /// <param name="Now">its quantity in words; null if it is not a number</param>
 /// <param name="InText">the quantity that its passage seems to give it</param>
 /// <param name="Passage">the index of the suggested clause</param>
-/// <param name="Clause">how that clause seems to be cited, going by the numbers in the text</param>
+/// <param name="Clause">the citation of that clause, guessed from the numbering in the text</param>
 public sealed record CheckedValueView(
     string Item,
     string Words,
@@ -88,7 +90,7 @@ public sealed record CheckedValueView(
     /// <summary>For a decision: the clause that it cites already in this text, or else the suggested one.</summary>
     public string? ProposedClause { get; init; }
 
-    /// <summary>It was changed according to this text, but from a day before the text is in force.</summary>
+    /// <summary>The value was changed to follow this text, but the change starts before the text is in force.</summary>
     public bool BeginsEarly { get; init; }
 
     /// <summary>confirmed, changed or kept; null while nobody has decided.</summary>
@@ -98,7 +100,7 @@ public sealed record CheckedValueView(
     public IReadOnlyList<string> Procedures { get; init; } = [];
     public bool IsInUse { get; init; }
 
-    /// <summary>It cites no text, and only its words suggest this one.</summary>
+    /// <summary>The value cites no text. It is listed because its words match a passage of this one.</summary>
     public bool IsAssumed { get; init; }
 
     /// <summary>Whether its passage differs from that in the earlier text; null if that text was not uploaded.</summary>

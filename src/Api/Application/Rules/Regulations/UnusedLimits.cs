@@ -4,17 +4,20 @@ using Procedures.Api.Application.Rules.Regulations.Texts;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>Finds the time limits in a regulation that no value stands for.</summary>
+/// <summary>Finds the time limits in a regulation that match no rule value.</summary>
 internal static partial class UnusedLimits
 {
     private const int WordsAround = 12;
 
-    /// <summary>Enough for those words. A text without clause numbers is one clause, which is too long to split for each limit.</summary>
+    /// <summary>
+    /// Enough letters for the words around a limit. A text without clause numbers is one clause, which is too long to
+    /// split for each limit.
+    /// </summary>
     private const int LettersAround = 300;
 
     public static UnusedLimitView[] List(RegulationCheck check, Language language)
     {
-        // a doubtful match still uses a limit that agrees with it
+        // A limit also counts as used if its match is doubtful but its quantity agrees with the value.
         var found = check.Values.Where(value =>
             value.Match.Result != MatchResult.NotFound
             || value.Match.Stated is { } stated && value.Sought.Quantity?.Means(stated.Quantity) == true
@@ -42,7 +45,10 @@ internal static partial class UnusedLimits
     private static string WordsAfter(string text, int start) =>
         string.Join(' ', text[start..Math.Min(text.Length, start + LettersAround)].Split(' ', '\n').Take(WordsAround));
 
-    /// <summary>Days are always a limit. Months and years are also spans of service and the like.</summary>
+    /// <summary>
+    /// Days are always a limit. Months and years may also be a length of service or similar, so the words before them
+    /// decide.
+    /// </summary>
     private static bool IsLimit(StatedQuantity stated, string text) =>
         stated.Quantity.Unit is QuantityUnit.WorkingDays or QuantityUnit.Days
         || (stated.Quantity.IsTime && LimitWords().IsMatch(text, stated.Start));

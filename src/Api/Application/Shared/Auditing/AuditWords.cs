@@ -5,7 +5,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Shared.Auditing;
 
-/// <summary>The values of an entry, ready for its sentence.</summary>
+/// <summary>The values of an audit log entry, formatted for its sentence.</summary>
 public sealed class AuditWords(AuditLogRow row, ViewContext context, ReferenceData referenceData)
 {
     public ViewContext Context => context;

@@ -37,7 +37,9 @@ public sealed class ExportMonitor(ExportLogStore exports, ReferenceDataCache ref
         ];
     }
 
-    /// <summary>Returns the previous working day. People who work today have not yet seen what happened since then.</summary>
+    /// <summary>
+    /// Returns the working day before today. Administrators may not yet have seen the exports since that day.
+    /// </summary>
     public DateOnly LastWorkingDay(DateOnly today) =>
         referenceData.Current.Calendars.Province.LastWorkingDayOnOrBefore(today.AddDays(-1));
 }

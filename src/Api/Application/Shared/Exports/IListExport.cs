@@ -19,7 +19,7 @@ public interface IListExport
     /// <summary>The list's name, as used inside a sentence.</summary>
     Text Name => new($"danh sách {RowNoun.Vi}", $"list of {RowNoun.En}");
 
-    /// <summary>Opens the list. Returns null if the viewer may not have it.</summary>
+    /// <summary>Opens the list. Returns null if the viewer may not export it.</summary>
     /// <exception cref="Storage.Database.RefusedQueryException">a parameter is wrong, or the figures must wait</exception>
     /// <param name="viewer">sees no restricted data: <see cref="Viewer.HidesRestricted"/></param>
     ValueTask<ExportTable?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel);

@@ -19,7 +19,10 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
 
     private readonly HashSet<string> asked = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>A program names each parameter itself, so one that the list does not have is a mistake. A page's URL has others too.</summary>
+    /// <summary>
+    /// If true, unknown parameters are refused. A page's URL also has parameters that are not filters, so those are
+    /// ignored.
+    /// </summary>
     public bool IsFromApi { get; init; }
 
     /// <summary>The names that have been read so far.</summary>

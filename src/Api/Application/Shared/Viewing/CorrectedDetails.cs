@@ -3,7 +3,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Shared.Viewing;
 
-/// <summary>A record as a paper knew it, and the rows that have corrected its name and its date of birth.</summary>
+/// <summary>
+/// A member's record when a paper was made, and the later rows that corrected the name and the date of birth.
+/// </summary>
 internal sealed record CorrectedDetails(MemberRecord Was, MemberRow? Renamed, MemberRow? Redated)
 {
     /// <summary>Null if neither was corrected.</summary>
@@ -18,7 +20,7 @@ internal sealed record CorrectedDetails(MemberRecord Was, MemberRow? Renamed, Me
         return (renamed ?? redated) is null ? null : new(was, renamed, redated);
     }
 
-    /// <summary>Returns what stood corrected after each later change of the record, oldest first.</summary>
+    /// <summary>Returns the corrections as they were after each later change of the record, oldest first.</summary>
     public static IEnumerable<(Instant At, CorrectedDetails? Details)> AfterEachChange(
         IEnumerable<MemberRow> history,
         Instant madeAt

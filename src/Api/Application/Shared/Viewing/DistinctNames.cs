@@ -6,7 +6,8 @@ namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>
 /// The one rule by which pages, emails and papers name a person. Somebody with a namesake gets a note after the name:
-/// "Lò Văn An (sinh năm 1972)". It is the first description that differs for all of them, so it shows no more personal
+/// "Lò Văn An (sinh năm 1972)". The note is the first description that differs for all the namesakes, so it shows no
+/// more personal
 /// data than needed.
 /// </summary>
 /// <param name="reader">null for an email, which gives no more than the year of birth</param>

@@ -18,7 +18,9 @@ internal static class LimitWords
         return span is null ? kind : new($"{kind.Vi} “{span.Name.Vi}”", $"{kind.En} “{span.Name.En}”");
     }
 
-    /// <summary>Follows the days that are left, when a statutory span binds in place of the step's own deadline.</summary>
+    /// <summary>
+    /// The text after the days left, if the binding deadline is a statutory span and not the step's deadline.
+    /// </summary>
     public static Text Suffix(TimeLimit limit) =>
         limit is { Kind: LimitKind.Span, Statutory: true } ? new(" (pháp định)", " (statutory)") : new("");
 

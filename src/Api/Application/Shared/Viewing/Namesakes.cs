@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 [Singleton]
 public sealed class Namesakes(PersonStore register, ViewContexts views)
 {
-    /// <summary>One visit asks about the same cell several times.</summary>
+    /// <summary>Caches normalized names, because one request reads the same cell several times.</summary>
     private static readonly Recent<string, string> Spellings = new(places: 4_096, SameWords.Normalize);
 
     /// <param name="people">everybody whom one page lists; a person may occur several times</param>
@@ -81,7 +81,9 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
         return rows.OfType<MemberRow>().MaxBy(row => row.RecordedAt)?.RecordedAt;
     }
 
-    /// <summary>Names the people on a paper from before <c>MergeFieldRevision.Namesakes</c> as it did then.</summary>
+    /// <summary>
+    /// Names people by the old rule, for a paper that was made before <c>MergeFieldRevision.Namesakes</c>.
+    /// </summary>
     internal async Task<DistinctNames> AsOnEarlierPapersAsync(
         IEnumerable<(PersonId Person, string Name)> people,
         OrganisationId organisation

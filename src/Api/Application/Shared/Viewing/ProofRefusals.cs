@@ -2,7 +2,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Shared.Viewing;
 
-/// <summary>The answers to a session that is valid only for ordinary work.</summary>
+/// <summary>The refusals for a session that is valid only for ordinary work and tries to do more.</summary>
 public static class ProofRefusals
 {
     public static readonly Refusal SecondFactor = new(

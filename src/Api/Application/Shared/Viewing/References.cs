@@ -79,7 +79,9 @@ public sealed record DeadlineView(
     string Words
 )
 {
-    /// <summary>The end of <see cref="Words"/> if a statutory span binds in place of the step's own deadline.</summary>
+    /// <summary>
+    /// The end of <see cref="Words"/> if the binding deadline is a statutory span and not the step's deadline.
+    /// </summary>
     [JsonIgnore]
     public string Suffix { get; init; } = "";
 
@@ -110,7 +112,9 @@ public sealed record DossierLineView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScanView>? Scans { get; init; }
 
-    /// <summary>It is required while a condition holds, which the step that asks for it checks.</summary>
+    /// <summary>
+    /// The line is required only if a condition is true. The step that asks for it checks the condition.
+    /// </summary>
     public bool IsConditional { get; init; }
 }
 

@@ -28,7 +28,7 @@ public sealed record ViewContext(
     public IReadOnlyDictionary<PersonId, string> Members { get; init; } = FrozenDictionary<PersonId, string>.Empty;
 
     /// <summary>
-    /// What the register calls the people of <see cref="UserNames"/> now. A task has the names from when it was opened.
+    /// The current names of the people in <see cref="UserNames"/>. A task stores the names from when it was opened.
     /// </summary>
     public IReadOnlyDictionary<PersonId, string> AssigneeNames { get; init; } =
         FrozenDictionary<PersonId, string>.Empty;
@@ -46,7 +46,9 @@ public sealed record ViewContext(
     /// <summary>The province whose own rule values apply.</summary>
     public string? Province { get; init; }
 
-    /// <summary>The moment whose names of organisations are shown, because the view describes it. Null: now.</summary>
+    /// <summary>
+    /// A view of a past moment sets this, so that organisations have the names that they had then. Null: now.
+    /// </summary>
     public Instant? NamedAt { get; init; }
 
     public DateOnly Today => Now.Day;

@@ -65,10 +65,15 @@ public sealed record Viewer(
     /// <summary>The viewer signed in on their own device too long ago.</summary>
     public bool MustSignInAgain { get; init; }
 
-    /// <summary>The installation requires a second factor for more than ordinary work, and this session has shown none.</summary>
+    /// <summary>
+    /// The installation requires a second factor for more than ordinary work, and this session has not passed one.
+    /// </summary>
     public bool LacksSecondFactor { get; init; }
 
-    /// <summary>The password alone has added the account's second factor, and no other person has confirmed the account since.</summary>
+    /// <summary>
+    /// The account's second factor was added with only the password, and no other person has confirmed the account
+    /// since.
+    /// </summary>
     public bool HasUnconfirmedFactor { get; init; }
 
     /// <summary>The session is valid only for ordinary work, until the viewer gives further proof of who they are.</summary>
@@ -77,7 +82,9 @@ public sealed record Viewer(
     /// <summary>The viewer reads nothing restricted, and approves nothing.</summary>
     public bool IsUnconfirmed => HasUnconfirmedAccount || NeedsProof;
 
-    /// <summary>Not even the password vouches for the viewer. They cannot ask for an approval or change who votes.</summary>
+    /// <summary>
+    /// Not even the password proves who the viewer is. They cannot ask for an approval or change who votes.
+    /// </summary>
     public bool MayBeSomebodyElse => HasUnconfirmedAccount || MustSignInAgain;
 
     /// <summary>Tells an unconfirmed viewer what to do next.</summary>
@@ -90,7 +97,9 @@ public sealed record Viewer(
             _ => Refusals.Unconfirmed,
         };
 
-    /// <summary>Also true while <see cref="Administrator"/> is false, because the session needs proof.</summary>
+    /// <summary>
+    /// Stays true when <see cref="Administrator"/> is set to false because the session needs further proof.
+    /// </summary>
     public bool HasAdministratorPost
     {
         get => field || Administrator;
@@ -101,7 +110,7 @@ public sealed record Viewer(
 
     public bool HasRecoveryAddress { get; init; }
 
-    /// <summary>Set while a second person's approval runs an act in this viewer's name.</summary>
+    /// <summary>Set while an action that a second person has approved runs in this viewer's name.</summary>
     internal SecondPersonApproval? Approval { get; init; }
 
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>

@@ -11,7 +11,7 @@ internal static class BackChannelEndpoints
 {
     public static void MapBackChannelLogout(this WebApplication app)
     {
-        // the token's signature proves who calls
+        // The route is anonymous, because the token's signature authenticates the caller.
         if (app.Configuration.NamesIdentityProvider())
             app.MapPost("/sign-out/back-channel", LogOut).AllowAnonymous().ExcludeFromDescription();
     }

@@ -7,7 +7,7 @@ using Procedures.Api.Portal.Shared.Callers;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
-/// <summary>Posts with their holders and accounts over HTTP, for administrators; many accounts at once.</summary>
+/// <summary>Lets administrators list posts with their holders, and create accounts in bulk.</summary>
 internal static class PostEndpoints
 {
     /// <summary>A person to assign to a post in an organisation.</summary>
@@ -19,7 +19,7 @@ internal static class PostEndpoints
         string? Email = null
     );
 
-    /// <param name="Way">slip, mail, provider or paper</param>
+    /// <param name="Way">how the accounts are handed out: slip, mail, provider or paper</param>
     /// <param name="Rows">the people; if omitted, everybody in <paramref name="All"/> who needs an account</param>
     /// <param name="From">the start date of the new posts, if they began before today</param>
     public sealed record HandOutRequest(

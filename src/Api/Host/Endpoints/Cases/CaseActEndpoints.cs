@@ -178,7 +178,7 @@ internal static class CaseActEndpoints
             var result = await Commands.RunAsync(Caller.Viewer, @case, command, isAllowed, Caller.Idempotency());
             if (result.Refusal is { } refusal)
                 return Caller.Refuse(refusal);
-            // after the act, the viewer may no longer be allowed to see the case
+            // after the command, the viewer may no longer be allowed to see the case
             return await Queries.CaseAsync(Caller.Viewer, @case, Caller.Language) is { } after
                 ? TypedResults.Ok(after)
                 : TypedResults.NoContent();

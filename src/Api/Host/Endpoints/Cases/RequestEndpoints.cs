@@ -8,7 +8,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Cases;
 
-/// <summary>Requests to the units below. A request and its answers are cases, so their other acts use the routes of cases.</summary>
+/// <summary>
+/// Requests to the units below. A request and its answers are cases, so all other actions on them use the case routes.
+/// </summary>
 internal static class RequestEndpoints
 {
     public static void MapRequests(this IEndpointRouteBuilder routes) =>

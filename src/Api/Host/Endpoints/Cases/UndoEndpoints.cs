@@ -7,7 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Host.Endpoints.Cases;
 
 /// <summary>
-/// Discarding a case and reopening it from a step. GET says what would become void, and POST does it.
+/// Discarding a case and reopening it from a step. GET previews what would be voided, and POST does it.
 /// </summary>
 internal static class UndoEndpoints
 {

@@ -156,7 +156,7 @@ internal static class EditingEndpoints
         var sampleUnit = unit is { } chosenId ? new OrganisationId(chosenId) : cells[0];
         var hasHolderByUnit = new Dictionary<OrganisationId, bool>();
         var place = PlaceAt(of ?? Places.Cell, sampleUnit);
-        // a role that the case itself names is not a post, so no unit can lack its holder
+        // A role for a person whom the case names is not a post, so it has no vacancies.
         var vacancies = directory.Roles.IsCasePerson(role)
             ? 0
             : cells

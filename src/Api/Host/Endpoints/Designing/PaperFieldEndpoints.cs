@@ -9,7 +9,7 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>What the paper of a step may print, in a workflow that need not be saved yet.</summary>
+/// <summary>Lists the merge fields of a step's paper and previews it. The workflow may be unsaved.</summary>
 internal static class PaperFieldEndpoints
 {
     public sealed record DraftPaperRequest([Required] JsonElement? Definition, string? Step);

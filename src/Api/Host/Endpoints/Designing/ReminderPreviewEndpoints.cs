@@ -6,7 +6,7 @@ using Procedures.Api.Portal.Shared.Callers;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>The email of a reminder, in a workflow that need not be saved yet.</summary>
+/// <summary>Previews the email of a reminder. The workflow may be unsaved.</summary>
 internal static class ReminderPreviewEndpoints
 {
     /// <param name="Of">the id of a step or a span</param>

@@ -9,7 +9,9 @@ using Procedures.Api.Storage.Cases.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>The updates that releases bring: what waits, merging one into the draft, and moving running cases to it.</summary>
+/// <summary>
+/// Lists the updates that releases have shipped, merges one into the draft, and moves running cases to it.
+/// </summary>
 internal static class UpdateEndpoints
 {
     /// <param name="Revision">the draft's current revision</param>

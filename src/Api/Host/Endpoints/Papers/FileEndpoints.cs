@@ -17,7 +17,7 @@ internal static class FileEndpoints
     public static void MapFiles(this IEndpointRouteBuilder routes)
     {
         var files = routes.MapGroup("/api/files").RequireAuthorization(Policies.SignedIn).WithTags("Files");
-        // the limit is Files:MaxBytes, checked while the body is read; the server's own general limit would come first
+        // Files:MaxBytes is checked while the body is read. The server's general limit is off, or it would apply first.
         files
             .MapPost("", Upload)
             .Describe("UploadFile", "Upload a file to attach to a step")

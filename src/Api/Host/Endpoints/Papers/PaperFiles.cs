@@ -18,7 +18,7 @@ internal static partial class PaperFiles
         return TypedResults.File(pdf.Bytes, PaperFormat.Pdf.ContentType, $"{NameOf(pdf.Title)}.pdf");
     }
 
-    /// <summary>The papers that a component of the pages shows, as a file.</summary>
+    /// <summary>Renders a Razor component and returns the papers in it as a file.</summary>
     public static async Task<FileStreamHttpResult> DownloadAsync<T>(
         HttpContext http,
         string title,

@@ -14,7 +14,7 @@ internal sealed record PaperFormat(
     public static readonly PaperFormat Word = new(FileTypes.Docx, "docx", WordFile.Write);
     public static readonly PaperFormat Pdf = new(PdfFile.ContentType, "pdf", PdfFile.Write);
 
-    /// <summary>A route that names no format gives Word.</summary>
+    /// <summary>Returns the format that the route names. The default is Word.</summary>
     public static PaperFormat Detect(HttpContext http) =>
         http.GetEndpoint()?.Metadata.GetMetadata<PaperFormat>() ?? Word;
 }

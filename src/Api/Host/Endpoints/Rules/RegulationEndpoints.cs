@@ -61,7 +61,9 @@ internal static class RegulationEndpoints
         RegulationQueries queries
     ) => caller.OkOrNotFound(await queries.CheckAsync(caller.Viewer, id, caller.Language, caller.Http.RequestAborted));
 
-    /// <summary>What is left out stays as it is. An empty "replaces" means that the text replaces none.</summary>
+    /// <summary>
+    /// A field that is not sent stays unchanged. An empty "replaces" means that the regulation replaces no other.
+    /// </summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Correct(
         string id,
         RegulationRequest request,

@@ -18,7 +18,7 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
         await http.Response.WriteAsync(document, http.RequestAborted);
     }
 
-    /// <summary>Reads a text of this folder that is embedded in the program.</summary>
+    /// <summary>Reads a text file of this folder, which is an embedded resource.</summary>
     public static string ReadResource(string name)
     {
         using var reader = new StreamReader(typeof(ApiDocument).Assembly.GetManifestResourceStream(name)!);

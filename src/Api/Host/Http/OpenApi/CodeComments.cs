@@ -36,7 +36,7 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
         return MarkdownOf(parameters?.FirstOrDefault(parameter => (string?)parameter.Attribute("name") == name));
     }
 
-    /// <summary>Joins the texts that are there. Null if there is none.</summary>
+    /// <summary>Joins the texts that are not empty. Returns null if all are empty.</summary>
     public static string? Paragraphs(params string?[] texts)
     {
         var joined = string.Join("\n\n", texts.Where(text => !string.IsNullOrEmpty(text)));
@@ -88,7 +88,7 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
         return id.StartsWith("T:", StringComparison.Ordinal) ? name : InJson(name);
     }
 
-    /// <summary>A comment names a property as C# does. Other code stays as it is.</summary>
+    /// <summary>Converts a C# property name to its JSON name. Other code stays unchanged.</summary>
     private static string AsInJson(string code) => PropertyName().IsMatch(code) ? InJson(code) : code;
 
     private static string InJson(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);
@@ -96,7 +96,10 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
     [GeneratedRegex("^([A-Z][a-z]+)+$")]
     private static partial Regex PropertyName();
 
-    /// <summary>A line break inside a paragraph. An empty line, a row of a table and an item of a list keep theirs.</summary>
+    /// <summary>
+    /// A line break inside a paragraph. It does not match the breaks of an empty line, or those before a table row or a
+    /// list item.
+    /// </summary>
     [GeneratedRegex(@"(?<!\n)\n(?![\n|*])")]
     private static partial Regex WrappedLine();
 }

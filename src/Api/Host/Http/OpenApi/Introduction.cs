@@ -74,7 +74,7 @@ internal sealed class Introduction : IOpenApiDocumentTransformer
         document.AddComponent(ServiceToken, Bearer("A service account token. It only gives access to `/api/service`."));
         document.Security = [Requirement(AccountToken, document)];
 
-        // sorted, so that a reader finds a route and moving one in the code changes nothing here
+        // Sort the paths, so that a route is easy to find, and moving it in the code does not change the document.
         var paths = document.Paths.OrderBy(path => path.Key, StringComparer.Ordinal).ToArray();
         document.Paths = [];
         foreach (var (address, item) in paths)

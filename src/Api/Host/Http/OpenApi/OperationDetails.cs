@@ -92,7 +92,10 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
             Schema = new OpenApiSchema { Type = JsonSchemaType.String, MaxLength = IdempotencyKeys.MaxKeyLength },
         };
 
-    /// <summary>The framework gives a download no content, and keeps only one of several types of an answer.</summary>
+    /// <summary>
+    /// Fills two gaps of the framework: it describes no content for a download, and it keeps only one type if a
+    /// response has several.
+    /// </summary>
     private static void CompleteResponse(OpenApiOperation operation, OpenApiOperationTransformerContext context)
     {
         if (operation.Responses!.GetValueOrDefault("200") is not OpenApiResponse response)

@@ -11,7 +11,9 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
     private const string Problem = "Problem";
     private const string ProblemCode = "ProblemCode";
 
-    /// <summary>A response names its codes up to this number. The introduction lists them all.</summary>
+    /// <summary>
+    /// A response's description lists its codes only if there are at most this many. The introduction lists them all.
+    /// </summary>
     private const int MaxInlineCodes = 10;
 
     private static readonly SortedDictionary<int, (string Name, string Meaning)> Statuses = new()

@@ -10,10 +10,12 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Http.OpenApi;
 
-/// <summary>Gives the schemas their descriptions, and says which properties a request must carry and an answer always has.</summary>
+/// <summary>
+/// Gives the schemas their descriptions, and says which properties a request must have and a response always has.
+/// </summary>
 internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTransformer
 {
-    /// <summary>These types write their JSON themselves, so the framework cannot know it.</summary>
+    /// <summary>These types write their JSON themselves, so the framework cannot infer their schemas.</summary>
     private static readonly Dictionary<string, OpenApiSchema> CustomSchemas = new()
     {
         [nameof(CaseId)] = new() { Type = JsonSchemaType.String, Description = "A case ID." },

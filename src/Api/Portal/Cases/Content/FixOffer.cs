@@ -5,6 +5,6 @@ public sealed record FixOffer(string Case, string Step, IEnumerable<string> Fiel
 {
     public string Address => $"/cases/{Case}/correct/{Step}";
 
-    /// <summary>Null if the viewer cannot correct the field by itself.</summary>
+    /// <summary>Returns null if the viewer cannot correct this field separately.</summary>
     public string? AddressOf(string field) => Fields.Contains(field) ? $"{Address}?field={field}" : null;
 }

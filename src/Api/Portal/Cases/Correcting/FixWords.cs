@@ -38,7 +38,7 @@ internal static class FixWords
             FixMethod.Propose or FixMethod.ProposeReopening or FixMethod.Ask => new("Gửi đề nghị", "Send request"),
         };
 
-    /// <summary>The query of the case page that says what was done.</summary>
+    /// <summary>Returns the query string that makes the case page show what was done.</summary>
     public static string QueryAfter(FixMethod method) =>
         method switch
         {

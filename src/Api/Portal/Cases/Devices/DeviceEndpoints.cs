@@ -5,7 +5,10 @@ using Procedures.Api.Portal.Shared.Callers;
 
 namespace Procedures.Api.Portal.Cases.Devices;
 
-/// <summary>Serves the script of the pages. A copy of a page keeps its old script, so these answers may only gain fields.</summary>
+/// <summary>
+/// Endpoints for the pages' script. An offline copy of a page keeps its old script, so you may add fields to these
+/// responses, but never change or remove one.
+/// </summary>
 internal static class DeviceEndpoints
 {
     private const int MaxCopies = 30;
@@ -40,7 +43,10 @@ internal static class DeviceEndpoints
         return new($"{viewer.Person}", await ValidTokenAsync(http, antiforgery), devices.MayStore, owner);
     }
 
-    /// <summary>A token says when its page was opened. With a new one, a form that was already sent would act again.</summary>
+    /// <summary>
+    /// Keeps the request's token if it is valid. A token identifies when its page was opened, so with a new token a
+    /// form that was already submitted would be processed again.
+    /// </summary>
     private static async Task<string?> ValidTokenAsync(HttpContext http, IAntiforgery antiforgery)
     {
         try

@@ -13,11 +13,13 @@ internal enum OwnerState
     /// <summary>The owner has changed the password, signed out everywhere or lost a device. The device removes its copies.</summary>
     Revoked,
 
-    /// <summary>The device also removes the owner's unsent work.</summary>
+    /// <summary>The account is disabled. The device removes its copies and the owner's unsent work.</summary>
     Closed,
 }
 
-/// <summary>With its ticket, a device learns what has become of its owner's account while nobody is signed in. It grants no access.</summary>
+/// <summary>
+/// A ticket lets a device check the state of its owner's account while nobody is signed in. It grants no access.
+/// </summary>
 internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins logins, SignInLog log)
 {
     private readonly IDataProtector protector = protection.CreateProtector("portal.device-ticket");
@@ -40,7 +42,10 @@ internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins l
         };
     }
 
-    /// <summary>After a loss, the owner's other devices get a new ticket when the owner uses them. The lost one cannot.</summary>
+    /// <summary>
+    /// Reporting a lost device changes the seal. The owner's other devices get a new ticket when the owner uses them,
+    /// but the lost device cannot.
+    /// </summary>
     private async Task<string> SealOfAsync(Account account) =>
         await log.CountLostDevicesAsync(account) is > 0 and var lost ? $"{account.Stamp}/{lost}" : account.Stamp;
 }

@@ -42,7 +42,7 @@ internal sealed record RegisterSituation(Situation Situation, string Editing, st
         new(WrongRecord, Editing: "correct", Proposing: "propose"),
     ];
 
-    /// <summary>It leads to the choice of the member.</summary>
+    /// <summary>Links to the page on which the user chooses the member.</summary>
     public SituationLink Link => new(Situation, Subject.Member, $"/cases/start/{Page}?situation={Situation.Id}");
 
     public SituationLink LinkFor(int member, bool proposes) =>

@@ -13,7 +13,7 @@ public sealed record SituationLink(Situation Situation, string About, string Add
 {
     public string Icon => Situation.Icon is { } icon && IconFiles.Has(icon) ? icon : "file-text";
 
-    /// <summary>The situations of the offers and the others that are given, the most frequent first.</summary>
+    /// <summary>Lists the offers' situations together with the other links, the most frequent first.</summary>
     public static IReadOnlyList<SituationLink> List(
         IEnumerable<StartOffer> offers,
         GivenSubject given,

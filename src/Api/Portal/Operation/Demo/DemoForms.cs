@@ -51,7 +51,10 @@ public static class DemoForms
             : Results.LocalRedirect($"/cases/{caseId}");
     }
 
-    /// <summary>It is an ordinary sign-in with the demo's password. An account with another password or a second factor asks for it.</summary>
+    /// <summary>
+    /// Signs in normally, with the demo's password. If the account has another password or a second factor, the visitor
+    /// goes to the sign-in page.
+    /// </summary>
     private static async Task<IResult> SignInAsync(HttpContext http, DemoLogin seat)
     {
         var signIns = http.RequestServices.GetRequiredService<SignIns>();

@@ -4,12 +4,12 @@ namespace Procedures.Api.Portal.Operation.Guide;
 
 /// <summary>A printed page for one kind of official.</summary>
 /// <param name="Id">the end of its address</param>
-/// <param name="Page">what it says</param>
+/// <param name="Page">the component that holds its text</param>
 /// <param name="Roles">the posts it is written for</param>
 internal sealed record Guide(string Id, Text Name, Type Page, params string[] Roles);
 
 /// <summary>A place in the guide that a search can lead to.</summary>
-/// <param name="Words">all that it says, in both languages</param>
+/// <param name="Words">its searchable text, in both languages</param>
 internal sealed record GuidePart(Text Title, string Address, string Words);
 
 internal static class Guides

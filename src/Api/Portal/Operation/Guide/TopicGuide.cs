@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Operation.Guide;
 /// <summary>What to do in one situation. Words in quotation marks are quoted from the pages.</summary>
 internal sealed record GuideSection(string Id, Text Title, Text[] Paragraphs);
 
-/// <summary>The guide to one topic, situation by situation. Its words are in situations.json.</summary>
+/// <summary>The guide to one topic, situation by situation. Its text is in situations.json.</summary>
 internal sealed record TopicGuide(Topic Topic, GuideSection[] Sections)
 {
     /// <summary>Mistakes happen in every procedure, so no workflow names this topic.</summary>

@@ -2,11 +2,11 @@ using Procedures.Api.Application.Operation.Setup;
 
 namespace Procedures.Api.Portal.Operation.Setup;
 
-/// <summary>What the panel beside the switchboard shows.</summary>
-/// <param name="Day">as it was typed</param>
+/// <summary>What the panel beside the rollout table shows.</summary>
+/// <param name="Day">the start date, as the user typed it</param>
 public sealed record RolloutForm(string To, string? Day, bool WithRunningPeriod)
 {
-    /// <summary>With the running period, its cases open as soon as the change is applied.</summary>
+    /// <summary>If the current period is included, its cases open as soon as the change is applied.</summary>
     public bool OpensAtOnce { get; init; }
 
     public RolloutPreviewView? Preview { get; init; }

@@ -3,10 +3,10 @@ using Procedures.Api.Storage.Register.Imports;
 
 namespace Procedures.Api.Portal.Register.Imports;
 
-/// <summary>What the pages of imports say in more than one place.</summary>
+/// <summary>Texts that several import pages share.</summary>
 internal static class ImportPageWords
 {
-    /// <summary>"412 mới, 37 thay đổi, 3 lỗi".</summary>
+    /// <summary>Summarises an import, for example "412 mới, 37 thay đổi, 3 lỗi".</summary>
     public static string Result(ImportView import, Language language)
     {
         var counts = string.Join(

@@ -5,9 +5,11 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Portal.Register.Imports;
 
-/// <summary>The lines that a page of an import shows: the first of each kind that matters, or all of one state, page by page.</summary>
+/// <summary>
+/// The rows that an import's page shows: the first few of each important state, or all rows of one state, page by page.
+/// </summary>
 /// <param name="Only">the state that was asked for</param>
-/// <param name="Chosen">the lines for which a choice has already been made</param>
+/// <param name="Chosen">the rows for which a choice has already been made</param>
 public sealed record ImportRows(
     string? Only,
     Page<ImportRowView> Conflicts,

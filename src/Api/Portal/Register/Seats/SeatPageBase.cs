@@ -18,7 +18,7 @@ public abstract class SeatPageBase : PortalPage
 
     private protected DateOnly? TypedTo => PostedForm.ParseDate(PostedText("to"));
 
-    /// <summary>What was typed into a field, or the day with which the form begins.</summary>
+    /// <summary>Returns what was typed into a date field, or its initial date if nothing was posted.</summary>
     private protected string? DayIn(string name, DateOnly? initial) =>
         Posted.Count > 0 ? PostedText(name) : Date(initial);
 

@@ -33,7 +33,7 @@ internal sealed record TypedFigure(string Name, string Label, FigureEntry Stored
         }
     }
 
-    /// <summary>Returns the numbers that differ from the stored ones. An emptied input withdraws its number.</summary>
+    /// <summary>Returns the numbers that differ from the stored ones. Clearing an input removes its number.</summary>
     public static (ImmutableArray<FigureEntry> Typed, FormErrors Errors) Read(
         IFormCollection posted,
         IEnumerable<TypedFigure> figures,

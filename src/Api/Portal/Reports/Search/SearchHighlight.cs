@@ -4,7 +4,7 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Reports.Search;
 
-/// <summary>A text in which the words that were searched for are marked.</summary>
+/// <summary>Renders a text with the search terms highlighted.</summary>
 internal static partial class SearchHighlight
 {
     /// <param name="typed">from <see cref="SearchWords.Split"/></param>

@@ -5,7 +5,10 @@ namespace Procedures.Api.Portal.Shared.Callers;
 /// <summary>The claims that every sign-in method produces.</summary>
 public static class AccountClaims
 {
-    /// <summary>The account's id in this installation; from an identity provider, its subject until the account is found.</summary>
+    /// <summary>
+    /// The account's id in this installation. With an identity provider, it holds the provider's subject until the
+    /// account is found.
+    /// </summary>
     public const string Account = "sub";
     public const string Name = "name";
     public const string Issuer = "iss";

@@ -10,7 +10,8 @@ namespace Procedures.Api.Portal.Shared.Callers;
 /// Limits one person's concurrent requests, so that the others can keep working. Further requests of that person wait. An anonymous caller
 /// is identified by IP address.
 /// </summary>
-/// <remarks>The framework's rate limiting middleware never stops its timer, which keeps an ended host in memory.</remarks>
+/// <remarks>The framework's rate limiting middleware never stops its timer, so a stopped host would stay in memory. For
+/// this reason it is not used.</remarks>
 public sealed class RequestLimiter : IMiddleware, IDisposable
 {
     public const int MaxConcurrent = 8;

@@ -5,10 +5,13 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Edits a form's JSON for its buttons: adds or removes a row, or sets a value.</summary>
 public static class FormEdits
 {
-    /// <summary>More than any committee has members.</summary>
+    /// <summary>The most values that one button may fill. No committee has this many members.</summary>
     private const int MaxFilled = 300;
 
-    /// <summary>The form after a button that enters a day or usual answers, or adds, removes or fills rows; any other button changes nothing.</summary>
+    /// <summary>
+    /// Applies a button that enters a date or the usual answers, or that adds, removes or fills rows. Any other button
+    /// changes nothing.
+    /// </summary>
     public static JsonElement ApplyButton(JsonElement data, string? act) =>
         act?.Split(':') switch
         {

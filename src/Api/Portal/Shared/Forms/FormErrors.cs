@@ -31,7 +31,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
             },
         };
 
-    /// <summary>Adds the other errors of the paths that have none yet.</summary>
+    /// <summary>Adds the errors of <paramref name="other"/>, but only for paths that have no error yet.</summary>
     public FormErrors And(FormErrors? other) =>
         this with
         {

@@ -20,7 +20,9 @@ public static class FormJson
     public static string ToInputText(FieldView field, JsonElement value) =>
         field.IsNumeric ? FormNumbers.ToInput(value, field.Language) : ToText(value);
 
-    /// <summary>A list with an empty row has content: somebody has added that row.</summary>
+    /// <summary>
+    /// Checks whether a value is filled in. A list with an empty row counts, because somebody has added that row.
+    /// </summary>
     public static bool HasContent(JsonElement? value) =>
         value switch
         {

@@ -2,7 +2,9 @@ using Microsoft.AspNetCore.Antiforgery;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>Writes into every antiforgery token when its page was opened. So no form needs a field of its own for that.</summary>
+/// <summary>
+/// Stores the time at which a page was opened in its antiforgery token, so that no form needs an extra field for it.
+/// </summary>
 internal sealed class FormTimestamps(TimeProvider time) : IAntiforgeryAdditionalDataProvider
 {
     /// <summary>When the page of the posted form was opened. Null: no token was checked.</summary>

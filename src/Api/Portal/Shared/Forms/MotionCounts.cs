@@ -3,12 +3,15 @@ using static Procedures.Steps.MeetingFields;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>The motions of a meeting on a page.</summary>
+/// <summary>Prepares a meeting's motions and their vote counts for display.</summary>
 internal static class MotionCounts
 {
     private static readonly string[] Counts = [For, Against, NoOpinion];
 
-    /// <summary>A row would fold its optional columns, but the counts are what the user has opened it for.</summary>
+    /// <summary>
+    /// Keeps the count columns unfolded. A row normally folds its optional columns, but the user opens it to enter the
+    /// counts.
+    /// </summary>
     public static FieldView WithOpenCounts(FieldView motions) =>
         motions with
         {
@@ -21,7 +24,8 @@ internal static class MotionCounts
         string.Join("; ", RowsOf(motions.Value).Select(motion => NameOf(motion, motions)));
 
     /// <summary>Says how each motion went.</summary>
-    /// <param name="areAllInFavour">the user has said so of the motions that have no count</param>
+    /// <param name="areAllInFavour">the user has stated that everybody was in favour of the motions that have no
+    /// count</param>
     public static string Words(FieldView motions, bool areAllInFavour, Language language)
     {
         var withoutCount = areAllInFavour

@@ -18,7 +18,10 @@ internal static class OutboxPosts
     private const string Saved = "saved";
     private const string Refused = "refused";
 
-    /// <summary>The same for every attempt to send one press of a button. Null: the browser has sent the form itself.</summary>
+    /// <summary>
+    /// The idempotency key. It is the same for every retry of one button click. Null if the browser sent the form
+    /// directly.
+    /// </summary>
     public static string? KeyOf(HttpContext http) =>
         http.Request.Headers["Outbox-Key"] is [{ Length: > 0 } key] ? key : null;
 

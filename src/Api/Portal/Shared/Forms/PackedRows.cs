@@ -14,7 +14,7 @@ internal static class PackedRows
 
     public static string Name(string path) => "packed." + path;
 
-    /// <summary>The hidden inputs that name the rows which have inputs of their own.</summary>
+    /// <summary>The name of the hidden input that lists the rows which have their own inputs.</summary>
     public static string Shown(string path) => "shown." + path;
 
     public static string Pack(JsonElement rows)

@@ -26,7 +26,7 @@ internal sealed class RefusedFormCookie(IDataProtectionProvider protection)
     private readonly IDataProtector protector = protection.CreateProtector("portal.posted-back");
     private readonly ChunkingCookieManager cookies = new();
 
-    /// <summary>False when it is too long.</summary>
+    /// <summary>Saves the form in the cookie. Returns false if the form is too long.</summary>
     public bool TrySave(HttpContext http, IFormCollection form, string account, FormErrors errors)
     {
         var typed = form.Where(pair => !pair.Key.StartsWith('_'))
@@ -71,7 +71,10 @@ internal sealed class RefusedFormCookie(IDataProtectionProvider protection)
             cookies.DeleteCookie(http, CookieOf(http), Options(http));
     }
 
-    /// <summary>A page also gets the cookies of its parent pages, and of two with one name only one is read. So the name has the depth.</summary>
+    /// <summary>
+    /// The cookie's name includes the depth of the path. A page also receives the cookies of its parent pages, and if
+    /// two cookies have the same name, only one is read.
+    /// </summary>
     private static string CookieOf(HttpContext http) => $"typed{http.Request.Path.Value.AsSpan().Count('/')}";
 
     /// <summary>Binds the cookie to account and path, so that a cookie of a parent page or of an earlier user cannot be read.</summary>

@@ -10,7 +10,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
-/// Makes every form of a page act once. A form is a repeat if the same account has sent the same values to the same address since its page
+/// Makes sure that a posted form takes effect only once. A form is a repeat if the same account has sent the same
+/// values to the same address since its page
 /// was opened. A repeat gets the same redirect as the original. See docs/developers/decisions/form-posts-are-idempotent.md.
 /// </summary>
 internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
@@ -19,14 +20,19 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 
     private const string HasActed = "form-has-acted";
 
-    /// <summary>The form has acted, and its answer is a page instead of a redirect. No cache and no repeat gets that page.</summary>
+    /// <summary>
+    /// Records that the form has taken effect, although the response is a page instead of a redirect. That page is not
+    /// cached, and a repeat does not get it.
+    /// </summary>
     public static void ShowOnce(HttpContext http)
     {
         http.Response.Headers.CacheControl = "no-store";
         http.Items[HasActed] = true;
     }
 
-    /// <summary>The form has not acted, although its answer is a redirect.</summary>
+    /// <summary>
+    /// Records that the form has not taken effect, although the response is a redirect, so it may be sent again.
+    /// </summary>
     public static void AllowAgain(HttpContext http) => http.Items[HasActed] = false;
 
     /// <summary>The pages of signing in and out are left out, because their answers set cookies.</summary>
@@ -79,7 +85,8 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         }
         catch (Exception fault) when (DatabaseFaults.IsUnavailable(fault))
         {
-            // The user must get the true answer of the form. The submission stays open, so a repeat still does not act.
+            // Do not replace the form's real response with this error. The submission stays open, so a repeat still has
+            // no effect.
         }
     }
 

@@ -26,7 +26,10 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
     public static RowWindow Around(string list, int row) =>
         new(list, [.. Enumerable.Range(Math.Clamp(row, 0, FormReader.MaxRows) / Size * Size, Size)]);
 
-    /// <summary>What to show after a button of a form. Enter in the search box presses the form's first button.</summary>
+    /// <summary>
+    /// Returns the rows to show after a button was clicked. Pressing Enter in the search box triggers the form's first
+    /// button.
+    /// </summary>
     public static RowWindow After(IFormCollection form, IEnumerable<FieldView> fields, JsonElement data)
     {
         var lists = fields

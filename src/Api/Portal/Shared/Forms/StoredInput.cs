@@ -6,7 +6,8 @@ using Microsoft.Extensions.Primitives;
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
-/// An input that shows a stored value. Its form carries the value on which it was opened, so that it cannot undo a change made in between.
+/// An input that shows a stored value. The form also posts the value that was stored when it was opened, so that it
+/// cannot undo somebody else's later change.
 /// See docs/developers/architecture.md#concurrent-edits.
 /// </summary>
 /// <param name="Value">what is stored now, written as the input holds it</param>
@@ -17,10 +18,12 @@ public sealed record StoredInput(string Name, string Label, string? Value)
     /// <summary>The value in words, for a choice or a checkbox. Empty: a message must not repeat the value.</summary>
     public string? Words { get; init; }
 
-    /// <summary>The hidden input with the value on which the form was opened.</summary>
+    /// <summary>The name of the hidden input that holds the value from when the form was opened.</summary>
     internal string OpenedOnName => OpenedOnPrefix + Name;
 
-    /// <summary>No change of this value can be merged, so each is shown.</summary>
+    /// <summary>
+    /// Changes to this value cannot be merged, so every change by somebody else is reported as a conflict.
+    /// </summary>
     private bool IsWatched { get; init; }
 
     /// <summary>Something that the form replaces as a whole. The page carries only its hash.</summary>
@@ -71,7 +74,10 @@ public sealed record StoredInput(string Name, string Label, string? Value)
     private bool HasChangedSince(IFormCollection posted) =>
         posted.TryGetValue(OpenedOnName, out var openedOn) && LastOf(openedOn) != LastOf(Value);
 
-    /// <summary>A checkbox may follow a hidden input of the same name, and browsers change the line ends.</summary>
+    /// <summary>
+    /// Takes the last value, because a checkbox may follow a hidden input of the same name. Normalises line endings,
+    /// because browsers change them.
+    /// </summary>
     private static string LastOf(StringValues values) => (values.LastOrDefault() ?? "").ReplaceLineEndings("\n").Trim();
 
     private Text Conflict()

@@ -138,7 +138,7 @@ public static class Problems
         );
     }
 
-    /// <summary>The refusal behind a bare status that the framework gives.</summary>
+    /// <summary>Returns the refusal for a status code that the framework has set without a body.</summary>
     public static Refusal OfStatus(HttpContext http) =>
         http.Response.StatusCode switch
         {

@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.Portal.Shared.Icons;
 
-/// <summary>The icons of lucide-static 1.62.0 that the pages use (LICENSE beside them), without their frame.</summary>
+/// <summary>
+/// The icons of lucide-static 1.62.0 that the pages use (LICENSE beside them), without their outer svg element.
+/// </summary>
 internal static partial class IconFiles
 {
     private const string Frame = """

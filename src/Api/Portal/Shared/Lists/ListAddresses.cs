@@ -27,7 +27,7 @@ public static class ListAddresses
                 )
         );
 
-    /// <summary>The workbook of the list that this page shows.</summary>
+    /// <summary>Returns the address of the workbook for the list that this page shows.</summary>
     /// <param name="extraFilters">filters that are not in the page's address</param>
     public static string OfPage(
         HttpContext http,

@@ -10,7 +10,7 @@ internal static class UnitAndDays
     public const string First = "since";
     public const string Last = "until";
 
-    /// <summary>The button that leads to the chooser.</summary>
+    /// <summary>The name of the button that opens the unit chooser.</summary>
     public const string Choose = "choose-unit";
 
     public static bool IsSet(HttpContext http) => http.Request.Query.Keys.Any(name => name is Unit or First or Last);
@@ -23,7 +23,10 @@ internal static class UnitAndDays
     public static bool HasErrorAt(HttpContext http, string name) =>
         http.Request.Query.ContainsKey(name) && DayOf(http, name) is null;
 
-    /// <summary>Where a posted filter leads: to the list, or first to the chooser, which keeps all that was typed.</summary>
+    /// <summary>
+    /// Returns the address to go to after the filter is posted: the list, or first the unit chooser. The chooser keeps
+    /// all that was typed.
+    /// </summary>
     public static string AddressAfter(IFormCollection form, string list, params (string Name, string? Value)[] others)
     {
         var isChoosing = form.ContainsKey(Choose);

@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Access.Secrecy;
 
-/// <summary>The gate is the access filter. Every EF Core query that lists cases begins here.</summary>
+/// <summary>Limits cases to those that a reader may see. Every EF Core query that lists cases begins here.</summary>
 internal static class AccessFilter
 {
     public static IQueryable<CaseRow> CasesVisibleTo(this ProceduresDb db, ReadScope scope)
@@ -25,7 +25,8 @@ internal static class AccessFilter
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
         if (db is PostgresDb && !scope.SeesEverywhere)
         {
-            // PostgreSQL answers "in my units or in my circle" by reading every case. Each half of a union has its index.
+            // PostgreSQL answers "in my units, or I have access" by reading every case. Each half of a union has its
+            // index.
             var ofUnits = Both(notSecret, inUnits);
             var circle = scope.HidesRestricted ? work : work.Concat(named);
             var others = cases.Where(Not(ofUnits)).Where(row => circle.Contains(row.Id));
@@ -42,8 +43,8 @@ internal static class AccessFilter
         cases.Where(row => row.Outcome != CaseEnds.Discarded && row.Outcome != ClosingReasons.OpenedByMistake);
 
     /// <summary>
-    /// Returns the cases whose circle includes the person: those in which they have or had work, and those that an explicit circle currently
-    /// lets them know.
+    /// Returns the cases to which the person has access: those in which they have or had work, and those whose access
+    /// list currently includes them.
     /// </summary>
     public static IQueryable<CaseId> CasesWithAccess(ProceduresDb db, ReadScope scope) =>
         scope.HidesRestricted
@@ -52,7 +53,7 @@ internal static class AccessFilter
                 .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.From))
             : Work(db, scope).Select(row => row.CaseId).Concat(GrantedExplicitly(db, scope));
 
-    /// <summary>Returns the cases that the person may know through an explicit circle.</summary>
+    /// <summary>Returns the cases that the person may see because their access lists include that person.</summary>
     private static IQueryable<CaseId> GrantedExplicitly(ProceduresDb db, ReadScope scope)
     {
         var person = scope.Person;
@@ -100,7 +101,7 @@ internal static class AccessFilter
         return rows;
     }
 
-    /// <summary>The cases of whose secret steps the person knows.</summary>
+    /// <summary>Returns the cases in which the person may see the secret steps.</summary>
     public static IQueryable<CaseId> CasesWithRestrictedAccess(ProceduresDb db, ReadScope scope) =>
         scope.HidesRestricted
             ? db.Set<CaseRow>().Where(_ => false).Select(row => row.Id)

@@ -35,7 +35,10 @@ public sealed class Audience
         }
     }
 
-    /// <summary>The people who are named in the circle or have secret work. Show them only to a reader who knows the whole case.</summary>
+    /// <summary>
+    /// The people who are named in the access list or have secret work. Show them only to a reader who may see the
+    /// whole case.
+    /// </summary>
     public IEnumerable<PersonId> Insiders =>
         (state.Circle?.Values ?? []).Select(row => row.Person).OfType<PersonId>().Union(withSecretWork.Order());
 

@@ -11,10 +11,12 @@ public sealed record AccessLogEntry(PersonId Person, Instant First, Instant Last
 /// <param name="Next">cursor of the next page; null on the last</param>
 public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, string? Next);
 
-/// <summary>What the head of the handling body knows of a case without opening it.</summary>
+/// <summary>What the head of the handling body can see of a case without opening it.</summary>
 public sealed record OverseenCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
 
-/// <summary>Reads who is or was in the circle of a restricted case, and who has opened it. The caller checks the permission first.</summary>
+/// <summary>
+/// Reads who has or had access to a restricted case, and who has opened it. The caller checks the permission first.
+/// </summary>
 [Singleton]
 public sealed class CaseAccessStore(IDatabase database)
 {

@@ -4,11 +4,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Access.Secrecy;
 
-/// <summary>Determines what a person may know of a case whose workflow defines a circle: a list of people with access.</summary>
+/// <summary>Determines what a person may know of a case whose workflow defines a list of people with access.</summary>
 internal static class CaseVisibility
 {
     /// <summary>
-    /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader is outside the circle.
+    /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader has no
+    /// access.
     /// </summary>
     public static IReadOnlyCollection<string>? StepsOf(
         CaseState @case,
@@ -36,7 +37,7 @@ internal static class CaseVisibility
     }
 
     /// <summary>Returns the state as the reader may know it, or null if the reader may not know of the case.</summary>
-    /// <param name="whole">for a case without an explicit circle: whether the reader knows its secret steps</param>
+    /// <param name="whole">for a case without an access list: whether the reader may see its secret steps</param>
     public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionCatalogue definitions, bool whole)
     {
         if (scope.IsSystem || (@case.Circle is null && whole))

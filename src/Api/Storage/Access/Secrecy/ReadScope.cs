@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Access.Secrecy;
 
 /// <summary>
 /// What one reader may see. Every read of cases goes through it. It covers the reader's units and those below, and the cases in which the
-/// reader has or had work. A restricted case or step is visible only to its circle: the people with access. For everybody else,
+/// reader has or had work. A restricted case or step is visible only to the people with access. For everybody else,
 /// even administrators, it is in no list, count, search, deadline or outbox.
 /// </summary>
 /// <param name="UnitPaths">paths of the organisations whose work the reader sees: "/1/12/"; "/" for the whole province</param>

@@ -17,7 +17,7 @@ internal sealed class Redaction
     private readonly HashSet<int> secretItems = [],
         secretDeadlines = [];
 
-    /// <summary>The human step from which the case came into a secret one.</summary>
+    /// <summary>For each secret step, the human step from which the case came to it.</summary>
     private readonly Dictionary<string, string?> previousSteps = [];
 
     private Redaction(Secrets secrets, PersonId reader) => (this.secrets, this.reader) = (secrets, reader);

@@ -4,10 +4,11 @@ namespace Procedures.Api.Storage.Access.Secrecy;
 
 /// <summary>
 /// Follows a case's tokens through its history and omits the hidden stretches. A stretch runs from the line into a secret step to the next
-/// visible place. There the token seems to come from where it was last seen. A fork into one open and one secret branch is shown as a
+/// visible place. There the token seems to come from where it was last seen. A fork into one visible and one secret
+/// branch is shown as a
 /// single path.
 /// </summary>
-/// <param name="visibleStepBefore">the open step from which a case came</param>
+/// <param name="visibleStepBefore">returns the last visible step from which the case came</param>
 internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visibleStepBefore)
 {
     /// <summary>The hidden tokens, each with the node at which it was last seen.</summary>

@@ -13,7 +13,9 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Storage.Access.Users;
 
-/// <summary>The people whom an act is about, with every account there is. Staff who were never in the register have no state.</summary>
+/// <summary>
+/// The people whom an action is about, and all existing accounts. Staff who were never in the register have no state.
+/// </summary>
 public sealed record UsersFound(
     IReadOnlyDictionary<PersonId, (string Name, string? State, string? Email)> People,
     IReadOnlyDictionary<PersonId, Account> Accounts,
@@ -145,14 +147,14 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         return new(people, accounts, names, shutOut);
     }
 
-    /// <summary>The names to sign in with that begin like this one.</summary>
+    /// <summary>Returns the user names that begin like this one.</summary>
     public async Task<HashSet<string>> UserNamesLikeAsync(string wanted)
     {
         var pattern = wanted.Replace("_", "%", StringComparison.Ordinal) + "%";
         return [.. await transaction.ListAsync(ReadUserNames.With(pattern), row => row.Text(0))];
     }
 
-    /// <summary>Counts the tasks that a person has claimed from a queue, as far as the asking person may know.</summary>
+    /// <summary>Counts the tasks that a person has claimed from a queue, as far as the viewer may see them.</summary>
     public async Task<int> ClaimedAsync(PersonId person, PersonId? viewer) =>
         await transaction.OneAsync(Claimed.With(person, viewer), row => (int)row.Long(0));
 

@@ -222,7 +222,7 @@ public sealed class UserStore(
         );
     }
 
-    /// <summary>What people did to a number of an issuer's register. Latest first.</summary>
+    /// <summary>Returns the audit log entries about one number in an issuer's paper register. Latest first.</summary>
     public async Task<ImmutableArray<AuditLogRow>> PaperActsAsync(
         OrganisationId issuer,
         string number,

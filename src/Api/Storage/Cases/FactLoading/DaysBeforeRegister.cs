@@ -5,8 +5,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Cases.FactLoading;
 
 /// <summary>
-/// A dossier may have begun on paper before the office imported its members. For such a day, a case takes the first list of the cell, as
-/// far as its people were members by then. What a case has changed on the day of that list did not hold before.
+/// A dossier may have begun on paper before the office imported its members. For such an earlier day, a case uses the
+/// cell's first list, limited to the people who were already members then. Changes that a case made on the day of that
+/// list do not apply to earlier days.
 /// For figures, those days stay unknown.
 /// </summary>
 internal static class DaysBeforeRegister
@@ -96,10 +97,10 @@ internal static class DaysBeforeRegister
     }
 
     /// <summary>
-    /// Returns the first record with what was edited in it by hand. An edit repeats all that cases have written before
-    /// it, so only its own changes are taken.
+    /// Returns the first record plus its manual edits. An edited row also contains everything that cases wrote before
+    /// it, so only the fields that the edit changed are taken.
     /// </summary>
-    /// <param name="rows">those of the person's first day, as they were written</param>
+    /// <param name="rows">the rows of the person's first day, in the order in which they were written</param>
     private static MemberRecord AsListed((MemberRecord Record, bool IsAct)[] rows)
     {
         var listed = rows[0].Record;

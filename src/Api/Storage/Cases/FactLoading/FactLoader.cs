@@ -27,7 +27,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     /// <summary>What the engine had to ask for, in its order.</summary>
     public IReadOnlyList<FactKey> RequestedKeys => requestedKeys;
 
-    /// <summary>Takes numbers of new cases; only a step that runs alone can.</summary>
+    /// <summary>Allocates numbers for new cases. Only a step that runs alone can do this.</summary>
     public Func<string, int, Task<int>>? TakeNumber { get; init; }
 
     public CaseId Case { get; init; }

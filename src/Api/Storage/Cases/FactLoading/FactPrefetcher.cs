@@ -30,7 +30,10 @@ internal sealed class FactPrefetcher(
     Dictionary<PersonId, List<MemberRow>>? histories = null
 )
 {
-    /// <summary>How often to learn for one step. A case that still needs other facts is rare, so those are not read for all.</summary>
+    /// <summary>
+    /// The most cases to learn from at one step. A case that still needs other facts is rare, so those are not read for
+    /// all.
+    /// </summary>
     private const int MaxSamples = 3;
 
     private readonly Dictionary<EvaluationPoint, List<(Asker By, FactKey[] Keys)>> learned = [];

@@ -19,7 +19,7 @@ public sealed class CaseClock(TimeProvider time, Instant? start)
     /// <summary>The day in Vietnam.</summary>
     public DateOnly Today => Now.Day;
 
-    /// <summary>The real time, for what must not move.</summary>
+    /// <summary>The real time. Moving the clock does not change it.</summary>
     public Instant Real => Instant.From(time.GetUtcNow());
 
     /// <summary>A real instant as this clock shows it.</summary>

@@ -13,7 +13,7 @@ internal static class Entries
         CaseJson.ReadEvents(Packed.Open(packed))
     );
 
-    /// <summary>A row that begins with <see cref="Columns"/>.</summary>
+    /// <summary>Reads a row that begins with <see cref="Columns"/>.</summary>
     public static CaseEntry Read(Row row) =>
         WithEvents(row, row.DecryptedBytesOrNull(7) is { } payload ? EventsOf(payload) : []);
 
@@ -37,7 +37,9 @@ internal static class MemberJson
 {
     private static string Write(MemberRecord record) => JsonSerializer.Serialize(record, CaseJson.Options);
 
-    /// <summary>The record has the ethnic origin, a suspension and an expulsion.</summary>
+    /// <summary>
+    /// The record is stored encrypted, because it can hold the ethnic origin, a suspension and an expulsion.
+    /// </summary>
     public static Concealed Stored(MemberRecord record) => Concealed.Text(Write(record));
 
     /// <summary>Columns: record, valid_from, valid_to, recorded_at, cause.</summary>

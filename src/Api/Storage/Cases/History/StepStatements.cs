@@ -103,7 +103,7 @@ internal static class StepStatements
         "select data from drafts where case_id = $1:case and item = $2:int order by at desc limit 1"
     );
 
-    // the class of the reader's own work in the case shows whether the reader is in its circle
+    // the class of the reader's own work in the case shows whether the reader has access to it
     public static readonly Statement ReadMeetings = new(
         $"""
         select m.sheet, c.number, m.class, c.unit_path,
@@ -309,7 +309,7 @@ internal static class StepStatements
     private const string Earlier =
         $"{CaseRows.NotMistaken} and id <> $3:case and ($4:text = '' or period < $4) order by opened_at desc, number desc limit 24";
 
-    // $5 is the person's alias; the empty text keeps the databases from the index of procedures
+    // $5 is the person's alias; appending '' stops both databases from using the index on procedure
     public static readonly Statement ReadEarlierOfPerson = new(
         $"select id, period, outcome from {CaseRows.ForSystem} where subject_person in ($1:int, $5:int) and procedure || '' = $2:text and {Earlier}"
     );

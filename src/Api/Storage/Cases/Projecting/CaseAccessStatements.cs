@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases.Projecting;
 
 /// <summary>
-/// The SQL that writes circles (the people with access to a case) with a step, and the one condition that decides
+/// The SQL that writes a case's access list with a step, and the one condition that decides
 /// whether a person may know of a case.
 /// </summary>
 internal static class CaseAccessStatements
@@ -33,7 +33,7 @@ internal static class CaseAccessStatements
         PutsRow = true,
     };
 
-    // with an explicit circle, past work gives nobody continued access
+    // in a case with an access list, past work gives nobody continued access
     public static readonly Statement DropAssignee = new(
         "delete from work_item_assignees where case_id = $1:case and item = $2:int and person = $3:int"
     );

@@ -24,16 +24,16 @@ internal sealed record ProjectedRows(
     /// <summary>Who may know the case from now on, or no longer.</summary>
     public ImmutableArray<AccessGrantRow> AccessGrants { get; init; } = [];
 
-    /// <summary>The former assignees of work in a case with a circle. They keep no link to that work.</summary>
+    /// <summary>The former assignees of work in a case with an access list. They keep no link to that work.</summary>
     public ImmutableArray<(int Item, PersonId Person)> FormerAssignees { get; init; } = [];
 
-    /// <summary>Those of <see cref="Papers"/> that take the line of a void paper in the book.</summary>
+    /// <summary>Those of <see cref="Papers"/> that replace a void paper on its line in the book.</summary>
     public ImmutableArray<PaperIssued> PapersEnteredAgain { get; init; } = [];
 
     /// <summary>The entry gives the case its first list of people with access.</summary>
     public bool CreatesAccessList { get; init; }
 
-    /// <summary>The first entry that was undone, and all after it.</summary>
+    /// <summary>The number of the first entry that was undone. All later entries are undone too.</summary>
     public int? TakenBack { get; init; }
 
     /// <summary>Deadlines whose due date has changed since somebody was reminded.</summary>
@@ -197,7 +197,8 @@ public static class Projection
     }
 
     /// <summary>
-    /// Returns the circle's rows that the entry changed. A removed row ends at the entry's time, unless it had expired earlier.
+    /// Returns the access list's rows that the entry changed. A removed row ends at the entry's time, unless it had
+    /// expired earlier.
     /// </summary>
     private static IEnumerable<AccessGrantRow> ProjectAccessGrants(CaseState? before, CaseState after, CaseEntry entry)
     {

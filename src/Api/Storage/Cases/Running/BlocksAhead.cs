@@ -114,7 +114,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
         catch (Exception fault)
 #pragma warning restore CA1031
         {
-            // these say that the block needs what is still being written, or that nobody wants more blocks
+            // these faults are expected: the block needs data that is still being written, or nobody wants more blocks
             if (fault is not (FactNotWrittenException or ChannelClosedException or OperationCanceledException))
                 log.LogWarning(fault, "Cases of {Procedure} could not be decided ahead of their commit.", procedure);
             await DiscardAsync(first);

@@ -63,7 +63,8 @@ public sealed class CaseRunner
 
     /// <summary>
     /// Runs a command on a case and then one on each companion, all in one transaction. Each command sees the earlier ones' writes.
-    /// Nothing is written when the first is refused, or a correction that has to follow it. Another refused companion affects nothing.
+    /// Nothing is written if the first command or a follow-up correction is refused. Any other refused companion
+    /// affects nothing.
     /// </summary>
     /// <returns>the result of the first command and of each companion; no companion results if the first wrote nothing</returns>
     public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> RunUnlessFirstRefusedAsync(
@@ -208,7 +209,7 @@ public sealed class CaseRunner
 
     /// <summary>
     /// Why opening the case would be refused now; null when it would open. It writes nothing and takes no number.
-    /// A restricted case in the way is not reported, so that no list shows who has one.
+    /// A restricted case that blocks the opening is not reported, so that no list shows who has one.
     /// </summary>
     public async Task<RunResult.Refused?> PreviewOpeningAsync(string procedure, OpenCase command)
     {

@@ -49,8 +49,8 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
     public void Add(IEnumerable<Call> calls) => unsent = [.. unsent, .. calls];
 
     /// <summary>
-    /// Runs the act and commits it, unless it is refused or an earlier try or request has done it. The meetings whose votes it has
-    /// changed follow in the same commit.
+    /// Runs the act and commits it, unless it is refused or an earlier try or request has done it. The meetings whose
+    /// votes it has changed are updated in the same commit.
     /// </summary>
     /// <param name="script">gives the commands, and returns the answer of the whole act</param>
     /// <returns>the result of each command; if nothing is committed, only the answer of the whole act</returns>

@@ -7,7 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases.Running;
 
 /// <summary>
-/// Finds the deadlines to which a calendar gives another day than the stored one. It writes nothing.
+/// Finds the deadlines whose due date under a calendar differs from the stored one. It writes nothing.
 /// A length in working days is counted from its row. For the day of a formula or a written vote, it asks the engine.
 /// </summary>
 [Singleton]

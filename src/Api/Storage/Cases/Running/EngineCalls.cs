@@ -42,7 +42,8 @@ internal static class EngineCalls
         var now = loader.Now;
         var redacted = await CaseStore.RedactForCommandAsync(@case, command, current, now, loader.ReadAsync);
         var state = redacted ?? @case;
-        // the case's dossier lists every paper that it knows, so other papers are removed from the workflow for this caller
+        // keep only the papers of this state's dossier in the workflow, so that other papers do not exist for this
+        // caller
         if (!command.FitsIn(state))
             definition = definition with
             {

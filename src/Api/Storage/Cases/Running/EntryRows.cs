@@ -54,7 +54,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             rows.AddRange(LeftDrafts.FollowingCampaign(before, entry));
         if (before?.Parts is not null)
             rows.AddRange(await InterruptedDrafts.BuildCallsAsync(before, after, entry, loader));
-        // Where a procedure is off, a running case emails only what people do in it.
+        // Where a procedure is switched off, a running case sends emails only about actions of people.
         var isByClock = before is not null && command.By.Person is null;
         var isSilent = isByClock && !current.InUse.IsInUse(after.Procedure, after.Organisation, now.Day);
         if (isSilent)
@@ -73,7 +73,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                 : subjectKey,
             isNamesake
         );
-        // nobody opens a second case under the corrected name
+        // reserve the corrected name, so that nobody opens a second case under it
         if (HasCorrectedDetails(entry) && !after.IsClosed && definition.Start.Single && after.Occasion is null)
         {
             var key = Concealed.SubjectKey(after.Procedure, SubjectKeys.Create(after.Subject, settings.SubjectKey));

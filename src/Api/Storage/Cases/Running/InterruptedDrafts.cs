@@ -6,8 +6,8 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases.Running;
 
 /// <summary>
-/// Voiding a finished part closes the task of a later part. Its drafts are kept, and go to the task that opens when the step has got as
-/// far again. If the step ends before that, they are deleted.
+/// Voiding a finished part closes the task of a later part. Its drafts are kept, and go to the task that opens when the
+/// step reaches that part again. If the step ends before that, they are deleted.
 /// </summary>
 internal static class InterruptedDrafts
 {
@@ -23,7 +23,7 @@ internal static class InterruptedDrafts
     )
     {
         var calls = new List<Call>();
-        // the undo of a closing in bulk brings the work back
+        // keep the drafts, because undoing a bulk closing brings the tasks back
         if (entry.Events is [ClosedInBulk, ..])
             return calls;
         foreach (var ended in before.WorkItems.Values.Where(item => IsRedone(before, item)))

@@ -47,7 +47,8 @@ internal sealed class OpeningPlanner(
             || !definition.Start.Single && block is null && await StoredCases.FindAsync(read, command.Id) is not null
         )
             return (await RepeatAnswerAsync(read, command.Id), null);
-        // A running case may still open the cases that follow from it. The morning's job and campaigns choose their places beforehand.
+        // A running case may still open the cases that follow from it. The daily job and campaigns choose their units
+        // beforehand.
         if (command.By.Person is not null && !current.InUse.IsInUse(procedure, command.Organisation, clock.Today))
             return (new RunResult.Refused(NotInUse), null);
         isNamesake &= command.Subject.Kind == Subject.Applicant;

@@ -28,7 +28,10 @@ internal static class OrdinarySteps
         StepStatements.InsertIdempotency,
     ]);
 
-    /// <summary>The steps of one sheet. Their campaign is counted once, and last, because other sheets wait for its counts.</summary>
+    /// <summary>
+    /// Merges the calls of the steps of one sheet. Their campaign is counted once, and last, because other sheets wait
+    /// for its counts.
+    /// </summary>
     public static IEnumerable<Call> OfBlock(StepRows[] steps)
     {
         var inOrder = steps.SelectMany(step => step.Calls);

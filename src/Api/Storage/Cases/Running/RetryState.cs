@@ -22,7 +22,8 @@ internal sealed class RetryState
     }
 
     /// <summary>Ties the command to the task's version that the first try saw, so a retry fails if the item has changed.</summary>
-    /// <param name="position">of the command in its act; one act may complete a task twice, to enter and to confirm</param>
+    /// <param name="position">the command's position in its action; one action may complete a task twice, to enter and
+    /// to confirm</param>
     public Command PinVersion(Command command, CaseState @case, int position)
     {
         if (command is not CompleteWorkItem { Version: null } completion)

@@ -14,7 +14,7 @@ internal sealed class SentCommit
     public ImmutableArray<RunResult> Results { get; private set; } = [];
 
     /// <param name="head">the hash of the last entry among the results</param>
-    /// <param name="asked">how many of the results the caller gets; the rest are of commands that have followed them</param>
+    /// <param name="asked">how many of the results the caller gets; the rest belong to follow-up commands</param>
     public void Remember(IReadOnlyList<RunResult> results, byte[]? head, int asked = int.MaxValue)
     {
         Results = [.. results.Take(asked)];

@@ -232,7 +232,7 @@ internal sealed class StepPlanner(
                 opening,
                 null
             );
-            // a case that is already open just continues; a procedure that is not in use opens nothing
+            // a case that is already open just continues; a procedure that is off or retired opens nothing
             if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != OpeningPlanner.AlreadyOpen.Code)
                 return refusal;
             rows.AddRange(openingRows?.Calls ?? []);

@@ -246,7 +246,7 @@ internal sealed class StepRows(DataCipher cipher)
 
     private void AddPapers(CaseState after, CaseEntry entry, ProjectedRows rows)
     {
-        // only the person who typed a held number takes it; for everybody else the number is taken
+        // only the person who typed a held number gets it; for everybody else it counts as used
         var held = entry.Events.Only<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {

@@ -20,7 +20,7 @@ public enum InboxBox
 /// <param name="Returned">the items of Mine and Queue that were returned</param>
 public sealed record InboxCounts(int Mine, int Queue, int Waiting, int Returned, int Done);
 
-/// <param name="Search">number and subject of the case, folded</param>
+/// <param name="Search">the number and subject of the case, normalised for search</param>
 /// <param name="Role">the post through which the person has the item; null if the person does not have it</param>
 /// <param name="DraftAt">when the person last saved a draft, in real time; null if there is no draft</param>
 public sealed record InboxEntry(

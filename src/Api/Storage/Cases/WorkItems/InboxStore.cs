@@ -11,8 +11,9 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Cases.WorkItems;
 
 /// <summary>
-/// Reads a person's inbox with the counts of all tabs, in one round trip. Open work is read completely: one person has only so much, and it
-/// is searched, counted and grouped by texts that no table holds. Done work grows for ever and is read page by page.
+/// Reads a person's inbox with the counts of all tabs, in one round trip. Open work is read completely, because one
+/// person has a limited amount, and it is searched, counted and grouped by texts that no table holds. Done work grows
+/// for ever and is read page by page.
 /// </summary>
 [Singleton]
 public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceData)
@@ -102,7 +103,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     private static readonly Statement[] Assignees = [AssigneesOf(16), AssigneesOf(50), AssigneesOf(200)];
 
-    // the few items come first: cross join keeps SQLite from beginning with the table
+    // the few items come first: "cross join" stops SQLite from starting with the large table
     private static Statement AssigneesOf(int items) =>
         new(
             $"""

@@ -38,7 +38,7 @@ internal sealed class ListedLimits
         this.timers = timers.ToLookup(timer => timer.Case);
     }
 
-    /// <summary>Most work can have no limit but its own, and then nothing is read.</summary>
+    /// <summary>Most tasks can have only their own step's deadline. Nothing is read for them.</summary>
     public static async Task<ListedLimits> ReadAsync(
         IDatabase database,
         ReferenceData referenceData,

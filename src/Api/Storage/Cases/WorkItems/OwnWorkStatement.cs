@@ -4,8 +4,9 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Cases.WorkItems;
 
 /// <summary>
-/// A statement about one person's work: $1 is the person, and $2 is <see cref="InboxStore.LostPostsOf"/>. Nearly nobody has lost a post. For them
-/// the statement says so as a constant, so that the database drops the conditions on lost posts from its plan.
+/// A statement about one person's work: $1 is the person, and $2 is <see cref="InboxStore.LostPostsOf"/>. Almost nobody
+/// has lost a post. For a person without lost posts, that condition becomes a constant, so that the database drops the
+/// conditions on lost posts from its plan.
 /// </summary>
 /// <param name="others">the parameters from $3 on</param>
 internal sealed class OwnWorkStatement(string sql, params Column[] others)

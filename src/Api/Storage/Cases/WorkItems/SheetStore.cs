@@ -115,7 +115,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     );
 
     /// <summary>Returns the person's open rows on the sheet, unordered.</summary>
-    /// <param name="only">which of them; null: all</param>
+    /// <param name="only">selects rows by case and task; null selects all</param>
     public async Task<IReadOnlyList<SheetWork>> ReadAsync(
         ReadScope scope,
         SheetKey sheet,

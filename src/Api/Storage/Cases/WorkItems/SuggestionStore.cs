@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases.WorkItems;
 
-/// <summary>A suggestion as somebody who decides reads it.</summary>
+/// <summary>A suggestion, as it is shown to the person who decides on it.</summary>
 public sealed record StoredSuggestion(
     long Id,
     string Procedure,
@@ -64,7 +64,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         and (s.procedure in (select procedure from definitions where published)) is true
         """;
 
-    // follows a list of hidden procedures, each between spaces
+    // in SQL, this comes after a text that lists the hidden procedures, each between spaces
     private const string IsShown = "not like '% ' || s.procedure || ' %'";
 
     private static readonly ManyStatement ReadChanged = new(
@@ -176,7 +176,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public static Query ReadingPlaces(Action<SuggestionPlace> found) =>
         new(ReadPlaces.With(), row => found(new(row.Text(0), row.Organisation(1))));
 
-    /// <summary>No index leads to a place, so each call takes many places.</summary>
+    /// <summary>The place column has no index, so each call deletes for many places.</summary>
     public static IEnumerable<Call> Dropping(IEnumerable<SuggestionPlace> places) =>
         places
             .GroupBy(place => place.Procedure, place => place.Organisation)

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Cases.WorkItems;
 
-/// <summary>What a person has typed into a task; each saving has the next version.</summary>
+/// <summary>What a person has typed into a task; each save increases the version.</summary>
 public sealed record Draft(JsonElement Data, int Version, Instant At)
 {
     /// <summary>The former holder of the post who began it; null: it is the reader's own.</summary>

@@ -70,7 +70,9 @@ public sealed class DataCipher
     internal string HashOfWord(string word) =>
         IsOn ? Convert.ToHexStringLower(Hashes.Keyed(wordKey, Encoding.UTF8.GetBytes(word)), 0, WordHashBytes) : word;
 
-    /// <summary>A short hash of a row of the search index. With a key, it confirms no guess of the text.</summary>
+    /// <summary>
+    /// A short hash of a row of the search index. It is keyed, so nobody can use it to check a guess of the text.
+    /// </summary>
     internal long SealOf(string text, string terms) =>
         BinaryPrimitives.ReadInt64BigEndian(Hashes.Keyed(wordKey, Encoding.UTF8.GetBytes($"{terms}\n{text}")));
 

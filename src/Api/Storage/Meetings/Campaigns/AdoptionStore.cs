@@ -21,7 +21,8 @@ public sealed record AdoptableCase(
 /// <summary>Which cases a campaign looks for.</summary>
 /// <param name="Opens">the index of the procedure in the campaign</param>
 /// <param name="Path">the path of the campaign's unit</param>
-/// <param name="Period">null: the cases have none, so those count that run or have finished since <paramref name="Since"/></param>
+/// <param name="Period">null: the cases have no period. The search then finds those that are open, or have finished
+/// since <paramref name="Since"/></param>
 public sealed record AdoptionSearch(int Opens, string Procedure, string Path, string? Period, DateOnly Since);
 
 /// <summary>Finds the cases that exist before a campaign opens its own. Restricted cases are never adopted.</summary>

@@ -5,9 +5,9 @@ using Procedures.Requests;
 
 namespace Procedures.Api.Storage.Meetings.Campaigns;
 
-/// <summary>A unit that was asked, as its row in the request's campaign has it.</summary>
-/// <param name="Asking">the request, or the answer that passed it on</param>
-/// <param name="Case">null: it is not opened yet</param>
+/// <summary>A unit that was asked, read from its row in the request's campaign.</summary>
+/// <param name="Asking">the case that asked the unit: the request, or an answer that passed the request on</param>
+/// <param name="Case">the unit's case; null: it is not opened yet</param>
 /// <param name="Due">null once the unit has answered</param>
 public sealed record AnswerRow(
     CaseId Asking,

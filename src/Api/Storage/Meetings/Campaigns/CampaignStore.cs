@@ -33,7 +33,7 @@ public sealed record StoredCampaign(
     public CampaignLaunched Launch => field ??= (CampaignLaunched)CaseJson.ReadEvents(LaunchJson)[0];
 }
 
-/// <summary>Enough of a campaign to choose it for a list.</summary>
+/// <summary>The few columns of a campaign that decide whether a list shows it.</summary>
 /// <param name="IsReadersWork">the reader has or had work in the launching case</param>
 public sealed record CampaignHead(
     CaseId Id,
@@ -258,7 +258,7 @@ public sealed class CampaignStore(IDatabase database)
             .ToListAsync(cancel);
     }
 
-    /// <summary>The whole campaigns, in the same order.</summary>
+    /// <summary>Reads the full campaign for each head, in the same order.</summary>
     public async Task<StoredCampaign[]> ListWholeAsync(CampaignHead[] heads, CancellationToken cancel)
     {
         var found = new Dictionary<(CaseId, string), StoredCampaign>();
@@ -365,7 +365,7 @@ public sealed class CampaignStore(IDatabase database)
     public async Task<bool> TryMarkRunningAsync(StoredCampaign campaign, CancellationToken cancel) =>
         await database.TryWriteAsync(MarkRunning.With(campaign.Id, campaign.Step), cancel);
 
-    /// <returns>false when it is in another state by now</returns>
+    /// <returns>false if the campaign is no longer in the expected state</returns>
     public async Task<bool> TryChangeStateAsync(
         StoredCampaign campaign,
         string from,
@@ -485,7 +485,7 @@ public sealed class CampaignStore(IDatabase database)
     }
 
     /// <summary>Returns the counts of several campaigns, by launching case and step. For each it counts what its board shows first.</summary>
-    /// <param name="only">null: one sum of all organisations, under the default id</param>
+    /// <param name="only">the organisations to count; null: one sum of all organisations, under the default id</param>
     public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(
         IReadOnlyList<(StoredCampaign Campaign, int? Opens)> list,
         OrganisationId[]? only,
@@ -617,7 +617,7 @@ public sealed class CampaignStore(IDatabase database)
     public Task<ImmutableArray<StoredCampaign>> RunningWithinAsync(string path) =>
         ListAsync(ReadRunningWithin.With(path, UnitPaths.EndOf(path)), default);
 
-    /// <summary>Whether the launching step is this person's work.</summary>
+    /// <summary>Checks whether this person is assigned to the launching step.</summary>
     public Task<bool> IsAssigneeAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
         database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
 

@@ -7,13 +7,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Meetings.Campaigns;
 
-/// <summary>The campaign that makes a unit's own one needless.</summary>
-/// <param name="Refusal">tells the unit so</param>
+/// <summary>A campaign that already covers a unit, so the unit does not need to launch another.</summary>
+/// <param name="Refusal">the refusal that explains this to the unit</param>
 public sealed record CoveringCampaign(CaseId Id, Refusal Refusal);
 
 /// <summary>
-/// Finds the campaign of the same procedure, launched at or above a unit, that counts somebody in it. It covers the unit
-/// for its period, or while it runs if it has none.
+/// Finds the campaign of the same procedure, launched at or above a unit, that counts somebody in it. A campaign with a
+/// period covers the unit for that period. A campaign without one covers it until the campaign ends.
 /// </summary>
 [Singleton]
 public sealed class CoveringCampaigns(IDatabase database)

@@ -49,7 +49,7 @@ public sealed class OrganisationSnapshot
         return snapshot;
     }
 
-    /// <summary>The latest record counts.</summary>
+    /// <summary>A later record overwrites the values of an earlier one.</summary>
     private void AddRecord(Row row)
     {
         foreach (var property in JsonElement.Parse(row.Text(1)).EnumerateObject())

@@ -109,14 +109,16 @@ internal static class SubCaseCalls
         ];
     }
 
-    /// <summary>Whether it is one of the calls by which <see cref="CallsForSubCase"/> counts a case again.</summary>
+    /// <summary>
+    /// Checks whether a call is one of those that <see cref="CallsForSubCase"/> uses to recount a case.
+    /// </summary>
     public static bool IsRecount(Call call) =>
         call.Statement == SubCaseStatements.LockCase
         || call.Statement == SubCaseStatements.UncountCase
         || call.Statement == SubCaseStatements.Put
         || call.Statement == SubCaseStatements.CountCase;
 
-    /// <summary>The recounts among these calls, done for all their cases at once.</summary>
+    /// <summary>Combines the recounts among these calls, so that all their cases are recounted at once.</summary>
     public static IEnumerable<Call> RecountTogether(IEnumerable<Call> calls)
     {
         var byStatement = calls.ToLookup(call => call.Statement);

@@ -45,7 +45,7 @@ internal static class SubCaseStatements
 
     private static readonly string Numbers = NumbersTo(MilestoneOffset + Campaign.MaxMilestones * 2 + 1);
 
-    // a list of values, because PostgreSQL plans each branch of a union by itself
+    // a list of values, because PostgreSQL plans each branch of a union separately
     private static string NumbersTo(int last)
     {
         var rows = Enumerable.Range(0, last + 1).Select(number => $"({number})");
@@ -360,7 +360,10 @@ internal static class SubCaseStatements
         """
     );
 
-    /// <summary>Writes a record in the register for everybody who gets no case, with the reason, unless another campaign has.</summary>
+    /// <summary>
+    /// Writes a record in the register for everybody who gets no case, with the reason, unless another campaign has
+    /// already written one.
+    /// </summary>
     public static readonly Statement RecordExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
@@ -414,7 +417,7 @@ internal static class SubCaseStatements
             .. DatesOf(row, Campaign.MaxMilestones),
         ]);
 
-    /// <summary>The row of a case that has just been opened.</summary>
+    /// <summary>Returns the call that stores the row of a case that has just been opened.</summary>
     public static Call BeginOf(SubCaseRow row)
     {
         if (row is not { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null })

@@ -35,8 +35,8 @@ public sealed record SubCaseFilter(string Show, string? Cursor = null, UnitFilte
 
 public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name);
 
-/// <summary>Who has the open work of a case.</summary>
-/// <param name="IsOwn">it waits for the viewer</param>
+/// <summary>An open task of a case, with its assignee.</summary>
+/// <param name="IsOwn">the task is assigned to the viewer</param>
 /// <param name="Sheet">its place on a shared sheet; restricted work has its own page</param>
 /// <param name="IsMasked">it is somebody else's restricted step, so only its neutral name is shown</param>
 public sealed record OpenWork(
@@ -49,7 +49,7 @@ public sealed record OpenWork(
     bool IsMasked
 );
 
-/// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
+/// <summary>Reads the lists behind the numbers of a board, page by page. It never reads a case's state.</summary>
 [Singleton]
 public sealed class SubCaseStore(IDatabase database)
 {
@@ -122,7 +122,7 @@ public sealed class SubCaseStore(IDatabase database)
         ));
 
     /// <param name="path">the unit's path, such as "/1/12/"</param>
-    /// <param name="hasAccess">the reader belongs to the circle of a restricted campaign</param>
+    /// <param name="hasAccess">the reader is one of the people with access to a restricted campaign</param>
     public async Task<(ImmutableArray<ListedSubCase> Items, string? Next)> ReadAsync(
         StoredCampaign campaign,
         Campaign settings,
@@ -333,7 +333,10 @@ public sealed class SubCaseStore(IDatabase database)
         );
     }
 
-    /// <summary>How many sub-cases of a unit were to reach a milestone by each of <see cref="PlanDays"/> days, and how many had reached it.</summary>
+    /// <summary>
+    /// How many sub-cases of a unit were due to reach a milestone by each of <see cref="PlanDays"/> days, and how many
+    /// had reached it.
+    /// </summary>
     public Task<(int Planned, int Reached)[]> PlanAsync(
         StoredCampaign campaign,
         int milestone,

@@ -18,11 +18,12 @@ public sealed class Tally(DateOnly today, int? opens = null)
     /// <summary>The cases in which something is or was late.</summary>
     public int Late { get; private set; }
 
-    /// <summary>By milestone.</summary>
+    /// <summary>For each milestone, the number of cases that have reached it.</summary>
     public int[] Reached { get; } = new int[Campaign.MaxMilestones];
+    /// <summary>For each milestone, the number of cases that reached it late or are overdue for it.</summary>
     public int[] LateAt { get; } = new int[Campaign.MaxMilestones];
 
-    /// <summary>The late ones that have still not reached the milestone.</summary>
+    /// <summary>For each milestone, the number of overdue cases that have still not reached it.</summary>
     public int[] Missed { get; } = new int[Campaign.MaxMilestones];
     public SortedDictionary<string, int> Results { get; } = new(StringComparer.Ordinal);
 
@@ -45,7 +46,7 @@ public sealed class Tally(DateOnly today, int? opens = null)
     public int ScopeAtLaunch => Scope + Removed - Added;
     public Share Share => new(Done, Scope);
 
-    /// <summary>Cases and people by the columns of the campaign's structure.</summary>
+    /// <summary>Counts cases and people for each column of the campaign's structure.</summary>
     public int[] StructureOf(Campaign campaign)
     {
         var counts = new int[campaign.Structure.Length];

@@ -22,7 +22,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
         init => field = value.NullIfEmpty();
     }
 
-    /// <summary>Id of a milestone that only some have: "đại hội điểm".</summary>
+    /// <summary>The id of a milestone that only some sub-cases have, such as "đại hội điểm".</summary>
     public string? Only
     {
         get;
@@ -39,7 +39,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
     public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) =>
         directory.AncestorsAt(id, today).Prepend(id).Any(organisation => directory.HasFlag(organisation, mark, today));
 
-    /// <summary>The milestone's place in the workflow; null: all sub-cases are counted.</summary>
+    /// <summary>Returns the index of the chosen milestone in the campaign; null: all sub-cases are counted.</summary>
     public int? MilestoneIn(Campaign campaign) =>
         campaign
             .Milestones.Index()

@@ -153,7 +153,7 @@ public sealed class RatingStore(IDatabase database)
     ) =>
         await database.ListAsync(ReadPlace.With(year, @object, grade, underReview, path, after, count), Rating, cancel);
 
-    /// <summary>All who were rated in these places, by place.</summary>
+    /// <summary>Returns all ratings that were decided in these organisations, by path.</summary>
     public async Task<ILookup<string, StoredRating>> ListAsync(
         int year,
         IReadOnlyCollection<string> paths,

@@ -9,7 +9,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Meetings.Sittings;
 
-/// <summary>Finds the cases that a sitting may deal with. It gives ids only; their states are read through the gate.</summary>
+/// <summary>
+/// Finds the cases that a sitting may deal with. It returns only ids. The states of the cases are read through the
+/// access filter.
+/// </summary>
 [Singleton]
 public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache referenceData)
 {
@@ -24,7 +27,8 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
     };
 
     /// <summary>Running cases with an open vote of a committee, the oldest first.</summary>
-    /// <param name="committee">limits the votes on shared sheets to this committee, and to as many as an agenda takes</param>
+    /// <param name="committee">limits the votes on shared sheets to this committee, and to the maximum number of items
+    /// on an agenda</param>
     public async Task<IReadOnlyList<CaseId>> WaitingAsync(ReadScope scope, OrganisationId committee)
     {
         await using var db = database.Open();
@@ -61,7 +65,10 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
         return [.. votes.Select(work => work.Id).Distinct()];
     }
 
-    /// <summary>Cases whose secrets the viewer knows, and which have open work or were voted on by the committee on that day.</summary>
+    /// <summary>
+    /// Cases whose restricted content the viewer may see, and which have open tasks or were voted on by the committee
+    /// on that day.
+    /// </summary>
     public async Task<IReadOnlyList<CaseId>> RestrictedAsync(ReadScope scope, OrganisationId committee, DateOnly day)
     {
         await using var db = database.Open();

@@ -7,8 +7,9 @@ namespace Procedures.Api.Storage.Operation.Backup;
 
 /// <summary>Ends every session in a restored database, and gives its accounts the credentials and lock-outs of later databases.</summary>
 /// <param name="later">oldest first</param>
-/// <param name="isComplete">false if changes may be missing even from the latest. Only passwords and authenticator apps then stay</param>
-/// <param name="databaseKeys">any of them may open any of the databases</param>
+/// <param name="isComplete">false if even the latest database may lack some changes. Then only passwords and
+/// authenticator apps are kept</param>
+/// <param name="databaseKeys">the keys to try; any key may belong to any of the databases</param>
 internal sealed class AccessCarryover(
     LastingFacts restored,
     IReadOnlyList<LastingFacts> later,
@@ -72,7 +73,9 @@ internal sealed class AccessCarryover(
         return Without(carried, Secret, "totp_step", "recovery_hashes", "password_hash", "recovery_address");
     }
 
-    /// <summary>A one-time password or a recovery code may have been used since.</summary>
+    /// <summary>
+    /// Removes the one-time password and the recovery codes, because they may have been used in the meantime.
+    /// </summary>
     private static StoredRow WithoutSingleUse(StoredRow account)
     {
         if (account.GetValueOrDefault("recovery_hashes") is not null)
@@ -80,13 +83,19 @@ internal sealed class AccessCarryover(
         return account.GetValueOrDefault("one_time") is true ? Without(account, "password_hash") : account;
     }
 
-    /// <summary>A lost passkey stays, so that the password alone cannot add another. An earlier format would take it for a working one.</summary>
+    /// <summary>
+    /// A lost passkey is kept, so that nobody can add another with the password alone. It is dropped if the restored
+    /// database has no "lost" column, because it would count as a working passkey there.
+    /// </summary>
     private IEnumerable<StoredRow> Passkeys(CarriedAccount[] accounts) =>
         StillValid(accounts, facts => facts.Passkeys, owner: "user_name")
             .Select(passkey => isComplete ? passkey : passkey.SetItem(Lost, true))
             .Where(passkey => restored.Passkeys.Has(Lost) || passkey.GetValueOrDefault(Lost) is not true);
 
-    /// <summary>The rows that work only while they have their account's stamp.</summary>
+    /// <summary>
+    /// These rows work only while they have their account's stamp. Returns those that still have it, with the new
+    /// stamp.
+    /// </summary>
     private static IEnumerable<StoredRow> StillValid(
         CarriedAccount[] accounts,
         Func<LastingFacts, StoredTable> table,

@@ -21,7 +21,7 @@ public sealed record Anchor(Instant Until, int Entries, int Cases, ImmutableArra
     /// <summary>The last day it covers.</summary>
     public DateOnly Day => Until.Day.AddDays(-1);
 
-    /// <summary>The seal as people compare it: groups of eight.</summary>
+    /// <summary>The hash in groups of eight hexadecimal digits, for people to compare.</summary>
     public string Code =>
         string.Join(' ', Convert.ToHexStringLower(Hash.AsSpan()).Chunk(8).Select(group => new string(group)));
 }
@@ -100,7 +100,7 @@ public sealed class AnchorStore(IDatabase database)
         }
     }
 
-    /// <summary>The newest first.</summary>
+    /// <summary>Returns a page of anchors, the newest first.</summary>
     public async Task<AnchorListing> ListAsync(string? cursor, int size = 31, CancellationToken cancel = default)
     {
         var before = Cursor.ReadNumberAndText(cursor) is var (until, _) ? until : long.MaxValue;

@@ -5,7 +5,9 @@ using Procedures.Api.Storage.Operation.Health;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>Keeps backups where the loss of this server's disk does not reach them, and records that for the checks.</summary>
+/// <summary>
+/// Copies backups to a place that survives the loss of this server's disk, and records the copy for the health checks.
+/// </summary>
 public sealed class BackupCopies(
     IDatabase database,
     HealthStore health,
@@ -49,7 +51,7 @@ public sealed class BackupCopies(
     }
 
     /// <summary>Records a copy, also one that another tool has made.</summary>
-    /// <param name="sha256">of the copy, in hexadecimal digits</param>
+    /// <param name="sha256">the hash of the copy, in hexadecimal digits</param>
     public async Task ConfirmAsync(string file, string sha256)
     {
         RequireFile(file);
@@ -61,7 +63,10 @@ public sealed class BackupCopies(
         await health.RecordAsync(HealthStore.Copy);
     }
 
-    /// <summary>A share that is not mounted leaves an ordinary folder on the server's own disk.</summary>
+    /// <summary>
+    /// Returns the folder for copies, which must be on another disk. If a network share is not mounted, its path is an
+    /// ordinary folder on the server's own disk.
+    /// </summary>
     private async Task<string> FolderAsync(string file)
     {
         RequireFile(file);
@@ -80,7 +85,7 @@ public sealed class BackupCopies(
         return folder;
     }
 
-    /// <summary>The device or share that holds a path. .NET does not tell it.</summary>
+    /// <summary>The device or share that holds a path. .NET does not provide this.</summary>
     private static async Task<string> DiskOfAsync(string path)
     {
         var start = new ProcessStartInfo("df", ["-P", Path.GetFullPath(path)]) { RedirectStandardOutput = true };

@@ -21,7 +21,9 @@ internal static class BackupIndexes
         return [.. indexes.Select(index => index.Sql)];
     }
 
-    /// <summary>On a plain connection, which sorts on the disk. The store would sort in memory.</summary>
+    /// <summary>
+    /// Creates the indexes on a plain connection, which sorts on the disk. The store would sort in memory.
+    /// </summary>
     public static async Task CreateAsync(string file, string[] statements, CancellationToken cancel)
     {
         var settings = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false };

@@ -5,7 +5,9 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>A table as a backup copies it, from either database into either.</summary>
+/// <summary>
+/// The name and columns of a table that a backup copies. The source and the target can each be SQLite or PostgreSQL.
+/// </summary>
 internal sealed record BackupTable(string Name, string[] Columns, Column[] Types)
 {
     public static BackupTable From(IEntityType type)

@@ -84,7 +84,7 @@ public sealed class Backups
         }
     }
 
-    /// <param name="plainFile">takes the unencrypted copy</param>
+    /// <param name="plainFile">receives the unencrypted copy</param>
     private async Task WriteThroughAsync(string plainFile, string part, bool forTests, CancellationToken cancel)
     {
         // only its owner may read the file: it holds all the office's data and the keys of its sessions
@@ -243,7 +243,10 @@ public sealed class Backups
         }
     }
 
-    /// <summary>A database that was restored without its key could not be opened, and would block the next attempt.</summary>
+    /// <summary>
+    /// Checks the database key before anything is written. A database that was restored without its key could not be
+    /// opened, and would block the next attempt.
+    /// </summary>
     private async Task RequireDatabaseKeyAsync(SqliteStore backup, string file, CancellationToken cancel)
     {
         try

@@ -30,7 +30,7 @@ internal sealed class CaseAsStored(Row row)
     public List<IndexRow> Indexed { get; } = [];
     public List<FrozenPaper> IntactPapers { get; } = [];
 
-    /// <summary>The stored papers that do not fit their seals.</summary>
+    /// <summary>The stored papers that do not match their seals.</summary>
     public List<string> AlteredPapers { get; } = [];
 
     public byte[] EndOfChain { get; private set; } = EventChain.Start;
@@ -38,7 +38,10 @@ internal sealed class CaseAsStored(Row row)
     /// <summary>The number of the first entry that does not fit the chain.</summary>
     public int? BrokenAt { get; private set; }
 
-    /// <summary>A payload that was destroyed on purpose leaves the chain whole and nothing to replay.</summary>
+    /// <summary>
+    /// True if the payload of an entry was destroyed on purpose. The hash chain stays valid, but the case cannot be
+    /// replayed.
+    /// </summary>
     public bool IsDestroyed { get; private set; }
 
     public void AddEntry(Row stored)
@@ -134,7 +137,9 @@ internal static class CaseBatch
             });
     }
 
-    /// <summary>The id of the case follows the given columns.</summary>
+    /// <summary>
+    /// Builds a query for the rows of a range of cases. It adds the id of the case as the last column.
+    /// </summary>
     public static Statement InRange(string table, string columns, string order = "") =>
         new($"select {columns}, case_id from {table} where case_id between $1:case and $2:case {order}");
 

@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>The rows of one case by key, as they are stored or as its entries give them.</summary>
+/// <summary>The rows of one case by key, either as stored or as replayed from its entries.</summary>
 internal sealed class CaseRowSet
 {
     private readonly Dictionary<int, WorkItemRow> items = [];
@@ -17,7 +17,7 @@ internal sealed class CaseRowSet
 
     private readonly Dictionary<(int, OrganisationId, string), MeetingRow> meetings = [];
 
-    /// <summary>An email of the outbox, without what became of it.</summary>
+    /// <summary>An email of the outbox, without its delivery status.</summary>
     public sealed record Envelope(string Kind, Confidentiality Class, PersonId Person, string Name, int? Entry);
 
     public Dictionary<string, Envelope> Mails { get; } = [];

@@ -32,7 +32,10 @@ public sealed class DatabaseArchiver(IDatabase database, TimeProvider time)
         return new($"Đã chuyển cơ sở dữ liệu vào thư mục {folder}.", $"The database is now in the folder {folder}.");
     }
 
-    /// <summary>The owner of a database may create a schema, but often no other database. All tables move in one transaction.</summary>
+    /// <summary>
+    /// Moves the tables to a new schema, because the owner of a database may create a schema, but often not another
+    /// database. All tables move in one transaction.
+    /// </summary>
     private async Task<Text?> MoveTablesAsync(string schema)
     {
         if (!await ((IStore)database).ExistsAsync())

@@ -4,7 +4,10 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>Gives a file its final name so that a power cut cannot leave that name on half a file.</summary>
+/// <summary>
+/// Flushes a file to the disk and then renames it, so that a power cut cannot leave an incomplete file under the final
+/// name.
+/// </summary>
 internal static class DurableFile
 {
     private const int ReadOnly = 0;

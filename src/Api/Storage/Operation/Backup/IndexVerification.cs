@@ -5,7 +5,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>Compares the search index with the cases and the register. What still waits for the indexer may differ.</summary>
+/// <summary>
+/// Compares the search index with the cases and the register. Cases and people that are still queued for the indexer
+/// may differ.
+/// </summary>
 internal sealed class IndexVerification(IDatabase database)
 {
     public const string Advice = "run \"reindex\" to fix it";
@@ -25,7 +28,9 @@ internal sealed class IndexVerification(IDatabase database)
         $"select (select count(*) from search_texts) - count(*) from search_terms where search_terms match '{IndexedText.CommonTerm}'"
     );
 
-    /// <summary>What waited when the verification began. Null if the index was not begun.</summary>
+    /// <summary>
+    /// The keys that were in the indexer's queue when the verification began. Null if indexing has not started.
+    /// </summary>
     private HashSet<IndexKey>? waiting;
 
     public async Task BeginAsync(CancellationToken cancel) =>
@@ -60,7 +65,7 @@ internal sealed class IndexVerification(IDatabase database)
                     faults.Add($"the search index is incorrect for person {id}; {Advice}");
             }
         }
-        // PostgreSQL keeps its index by itself, while SQLite's depends on our triggers
+        // PostgreSQL maintains its index automatically, while SQLite's depends on our triggers
         if (
             database is SqliteStore
             && await database.SingleAsync(CountMissingInSqlite.With(), row => row.Long(0), cancel) != 0

@@ -7,7 +7,9 @@ using Procedures.Api.Storage.Papers;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>What a restore must not undo, as one database has it: who may get in, and which numbers are used.</summary>
+/// <summary>
+/// The data of one database that a restore must not undo: who may sign in, and which numbers are used.
+/// </summary>
 internal sealed class LastingFacts
 {
     public required StoredTable Accounts { get; init; }
@@ -21,10 +23,13 @@ internal sealed class LastingFacts
     public required StoredTable CaseNumbers { get; init; }
     public required Dictionary<string, string> Settings { get; init; }
 
-    /// <summary>The time of the audit log's first entry, which tells one installation from another.</summary>
+    /// <summary>The time of the audit log's first entry, which identifies the installation.</summary>
     public required long? BegunAt { get; init; }
 
-    /// <summary>What an earlier restore has asked, and the answers so far.</summary>
+    /// <summary>
+    /// The settings in which an earlier restore closed sign-in or asked for the paper books to be confirmed, with the
+    /// answers so far.
+    /// </summary>
     public IEnumerable<KeyValuePair<string, string>> Questions =>
         Settings.Where(setting => setting.Key == ClosedSignIn.Setting || UnconfirmedBooks.Owns(setting.Key));
 
@@ -34,7 +39,7 @@ internal sealed class LastingFacts
             ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
             : DateTimeOffset.MinValue;
 
-    /// <param name="schema">of PostgreSQL; null for the one in use</param>
+    /// <param name="schema">the PostgreSQL schema; null for the current one</param>
     public static async Task<LastingFacts> ReadAsync(IStore store, string? schema = null)
     {
         var settings = await TableAsync("settings");

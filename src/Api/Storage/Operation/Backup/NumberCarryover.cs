@@ -41,7 +41,7 @@ internal sealed class NumberCarryover(LastingFacts restored, IReadOnlyList<Lasti
                 : RaiseBook.With(paper["issuer"], paper["series"], paper["book"], paper["serial"]);
     }
 
-    // It has neither the date nor the subject of the paper, which may be restricted.
+    // The reserved line has neither the date nor the subject of the paper, because the paper may be restricted.
     private StoredRow Reserved(StoredRow paper) =>
         paper
             .Add("state", PaperState.Held.ToId())

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Papers;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <summary>What a restore knows of the time since its backup.</summary>
+/// <summary>What a restore found out about the changes since its backup was made.</summary>
 /// <param name="IsComplete">false if numbers and lock-outs of that time may be missing</param>
 /// <param name="Source">the name of the latest set-aside database that was read</param>
 /// <param name="ReservedNumbers">how many numbers of papers were taken from there</param>
@@ -32,7 +32,10 @@ public sealed class Restoration(
 
     private readonly IStore store = (IStore)database;
 
-    /// <summary>The database appears only with everything carried over, so an interruption cannot leave half of it.</summary>
+    /// <summary>
+    /// Carries access and numbers over into a copy before that copy becomes the database, so an interruption cannot
+    /// leave the work half done.
+    /// </summary>
     /// <param name="isMove">the operator says that nothing was done after the backup</param>
     public async Task<RestoreOutcome> RestoreAsync(string file, bool isMove)
     {
@@ -43,7 +46,10 @@ public sealed class Restoration(
         return outcome!;
     }
 
-    /// <summary>For a database that an earlier program has restored. It stays in that program's format.</summary>
+    /// <summary>
+    /// Carries access and numbers over into a database that an earlier program has restored. It stays in that program's
+    /// format.
+    /// </summary>
     public async Task<RestoreOutcome> CarryOverAsync()
     {
         await store.ClaimAsync();
@@ -54,8 +60,8 @@ public sealed class Restoration(
     }
 
     /// <summary>
-    /// Nobody can tell the last number of a case, so numbering goes on beyond any that lost work is likely to have reached: a campaign
-    /// over every member, and a thousand cases more.
+    /// The last case number that was used is unknown. So the counters skip more numbers than the lost work is likely to
+    /// have used: a campaign over every member, and a thousand more cases.
     /// </summary>
     public async Task<Call[]> SkippingCaseNumbersAsync(IEnumerable<string> prefixes)
     {
@@ -65,7 +71,7 @@ public sealed class Restoration(
         return [.. prefixes.Distinct().Select(prefix => SkipCaseNumbers.With(prefix, clock.Today.Year, skipped))];
     }
 
-    /// <param name="canAsk">the program that will run can ask for what is unknown</param>
+    /// <param name="canAsk">the program that will run is able to ask people to confirm access and paper numbers</param>
     private async Task<RestoreOutcome> CarryOverAsync(
         IStore target,
         SetAsideDatabase[] setAside,
@@ -91,7 +97,9 @@ public sealed class Restoration(
         return new(isComplete, source, numbers.LostPapers.Count);
     }
 
-    /// <summary>An office that has restored twice has two set-aside databases, and either may know what the other does not.</summary>
+    /// <summary>
+    /// An office that has restored twice has two set-aside databases, and each may hold data that the other lacks.
+    /// </summary>
     private static async Task<(List<LastingFacts> Later, string? Source, bool HasLatest)> ReadLaterAsync(
         LastingFacts restored,
         SetAsideDatabase[] setAside

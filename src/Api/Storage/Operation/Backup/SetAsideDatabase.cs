@@ -4,8 +4,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Operation.Backup;
 
 /// <summary>A database that <see cref="DatabaseArchiver"/> has moved away. Its data is only read.</summary>
-/// <param name="Name">of its folder or schema</param>
-/// <param name="IsUsed">a restore has taken from it, so there has been later work</param>
+/// <param name="Name">the name of its folder or schema</param>
+/// <param name="IsUsed">an earlier restore has already used it, so it does not hold the latest work</param>
 internal abstract record SetAsideDatabase(string Name, bool IsUsed)
 {
     private const string Prefix = "set_aside_";
@@ -30,7 +30,9 @@ internal abstract record SetAsideDatabase(string Name, bool IsUsed)
     public static string NameAt(DateTimeOffset time) =>
         Prefix + time.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture);
 
-    /// <summary>Finds those beside the SQLite file and in the PostgreSQL database, oldest first.</summary>
+    /// <summary>
+    /// Finds the set-aside databases beside the SQLite file and in the PostgreSQL database, oldest first.
+    /// </summary>
     /// <param name="sqliteFile">the settings may still name it after a move to PostgreSQL</param>
     public static async Task<SetAsideDatabase[]> FindAsync(IStore store, string? sqliteFile)
     {

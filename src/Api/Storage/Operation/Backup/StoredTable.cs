@@ -4,7 +4,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Operation.Backup;
 
 /// <summary>
-/// The rows of a table in a database of any data format, which is not migrated for this. It has the columns that both the database and
+/// The rows of a table, read from a database of any data format without migrating it. The table has the columns that
+/// both the database and
 /// this program know, and none if the database lacks the table.
 /// </summary>
 internal sealed class StoredTable
@@ -24,7 +25,7 @@ internal sealed class StoredTable
 
     public List<ImmutableDictionary<string, object?>> Rows { get; } = [];
 
-    /// <param name="schema">of PostgreSQL; null for the one in use</param>
+    /// <param name="schema">the PostgreSQL schema; null for the current one</param>
     /// <param name="only">the columns to read; without any, all are read</param>
     public static async Task<StoredTable> ReadAsync(
         IStore store,

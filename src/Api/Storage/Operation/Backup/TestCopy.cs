@@ -18,7 +18,7 @@ namespace Procedures.Api.Storage.Operation.Backup;
 /// </summary>
 internal static class TestCopy
 {
-    /// <summary>Tells a restore that no real work follows from this file.</summary>
+    /// <summary>Tells a restore that this file is a test copy, which is not used for real work.</summary>
     public const string Setting = "test-copy";
 
     private static readonly string RestrictedCases =
@@ -47,7 +47,7 @@ internal static class TestCopy
         "update import_rows set personal_key = null, card_key = null",
     ];
 
-    // These need the plain rows. By then the restricted cases are gone.
+    // These statements need decrypted rows. They run after the restricted cases are deleted.
     private static readonly string[] HistoryRedactions =
     [
         // an expelled person becomes "out", which is the state that everybody may see

@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Operation.Backup;
 
-/// <param name="Faults">what does not agree, one sentence each; the first hundred</param>
+/// <param name="Faults">the first hundred mismatches, one sentence each</param>
 public sealed record VerifyReport(
     int Cases,
     int Entries,
@@ -68,7 +68,7 @@ public sealed class Verification(
         "select count(*) from records where organisation = $1:int and cause = $2:text"
     );
 
-    // the index of causes leaves out imports, and a database uses it only if the query says so too
+    // the index of causes leaves out imports, and a database uses that index only if the query leaves them out too
     private static readonly Statement CountMemberRows = new(
         "select count(*) from member_rows where cause = $1:text and cause <> 'import'"
     );
@@ -164,7 +164,9 @@ public sealed class Verification(
         return found;
     }
 
-    /// <summary>A damaged case stops the reading of its batch, so the batch is halved until that case is found.</summary>
+    /// <summary>
+    /// One damaged case makes its whole batch unreadable, so the batch is halved until that case is found.
+    /// </summary>
     private async Task<CheckedCase[]> CheckAsync(CaseId[] ids, CancellationToken cancel)
     {
         try

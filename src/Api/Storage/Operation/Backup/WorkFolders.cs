@@ -11,7 +11,7 @@ internal static class WorkFolders
 {
     private const string Memory = "/dev/shm";
 
-    /// <summary>A copy must not take the last room from a host that is still working.</summary>
+    /// <summary>A copy must leave this much free space, because a running host may need it.</summary>
     private const long SpareBytes = 16 * 1024 * 1024;
 
     private const int SqliteFull = 13;
@@ -30,7 +30,7 @@ internal static class WorkFolders
             }
             catch (SqliteException full) when (full.SqliteErrorCode == SqliteFull)
             {
-                // the size of a copy of PostgreSQL is not known before
+                // the size of a copy of PostgreSQL is not known in advance, so try the next folder
             }
             finally
             {

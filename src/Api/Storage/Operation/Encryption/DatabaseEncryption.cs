@@ -11,7 +11,9 @@ public sealed class DatabaseEncryption
 {
     internal const string KeysSetting = "data-keys";
 
-    /// <summary>It is there once the key covers the <see cref="PersonalColumns"/>. Earlier releases left those readable.</summary>
+    /// <summary>
+    /// This setting exists once the <see cref="PersonalColumns"/> are encrypted. Earlier releases left those readable.
+    /// </summary>
     internal const string PersonalSetting = "personal-columns";
 
     private static readonly Statement DropKeys = new(
@@ -58,7 +60,7 @@ public sealed class DatabaseEncryption
     /// <summary>Gives the store its keys. A database that nobody has used yet gets its first one.</summary>
     internal async Task UnlockAsync(CancellationToken cancel)
     {
-        // Every first start writes the subject key, right after this.
+        // The first start writes the subject key right after this method, so a database without it is new.
         var isNew = await settings.GetAsync(SettingStore.SubjectKeySetting, cancel) is null;
         var stored =
             isNew && key.Value is { } first
@@ -70,7 +72,7 @@ public sealed class DatabaseEncryption
             await OldValues.EraseAsync(store);
     }
 
-    /// <summary>For a test copy, which must open without the real key.</summary>
+    /// <summary>Decrypts the whole database. It is for a test copy, which must open without the real key.</summary>
     internal async Task DecryptAsync(CancellationToken cancel)
     {
         if (await settings.GetAsync(KeysSetting, cancel) is not { } stored)

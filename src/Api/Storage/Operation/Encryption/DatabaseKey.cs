@@ -22,7 +22,9 @@ public sealed class DatabaseKey
 
     internal string? Value { get; }
 
-    /// <summary>Only a change of the key uses it.</summary>
+    /// <summary>
+    /// The previous key. A change of the key uses it, and a restore tries it on the databases that it reads.
+    /// </summary>
     internal string? Old { get; }
 
     internal static ConfigurationFaultException Missing() =>

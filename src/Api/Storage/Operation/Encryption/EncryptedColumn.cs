@@ -12,7 +12,7 @@ namespace Procedures.Api.Storage.Operation.Encryption;
 /// <param name="Id">the primary key of the table</param>
 internal sealed record EncryptedColumn(string Table, string Name, Column Type, (string Name, Column Type)[] Id)
 {
-    /// <summary>Parts of files are the largest values. This many take 50 MB.</summary>
+    /// <summary>Parts of files are the largest values. This number of them takes 50 MB.</summary>
     private const int RowsAtOnce = 200;
 
     /// <summary>Keys, and what people have written into cases.</summary>

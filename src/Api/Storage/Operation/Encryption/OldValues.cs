@@ -3,7 +3,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Operation.Encryption;
 
-/// <summary>Both databases keep overwritten values in the free space of their files. PostgreSQL also keeps samples as statistics.</summary>
+/// <summary>
+/// Erases the old values of encrypted columns. Both databases keep overwritten values in the free space of their files.
+/// PostgreSQL also keeps samples as statistics.
+/// </summary>
 internal static class OldValues
 {
     private static readonly (string Table, string Name)[] Columns =

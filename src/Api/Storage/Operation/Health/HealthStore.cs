@@ -38,7 +38,7 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
 
     public Task RecordAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
 
-    /// <summary>Null if it has never happened.</summary>
+    /// <summary>Returns the time since the event last happened. Null if it has never happened.</summary>
     public async Task<TimeSpan?> SinceAsync(string @event) =>
         long.TryParse(await settings.GetAsync(@event), CultureInfo.InvariantCulture, out var milliseconds)
             ? time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)

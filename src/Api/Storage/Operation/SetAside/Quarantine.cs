@@ -15,7 +15,7 @@ public sealed record Batches<T>(WorkKind Kind, Func<T, string> KeyOf, Func<T[], 
 
 /// <summary>
 /// Runs the items of background work so that a bad one stops neither the others nor the host. Each attempt is recorded before the work,
-/// so the next start knows what a crash has interrupted. An item with <see cref="Setbacks"/> runs by itself, or waits.
+/// so the next start knows what a crash has interrupted. An item with <see cref="Setbacks"/> runs alone, or waits.
 /// An outage of the database counts against no item: its exception ends the round.
 /// </summary>
 /// <remarks>Do not run items within an item, because a crash would count against both.</remarks>
@@ -71,7 +71,10 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
     /// <summary>Forgets the setbacks of a long item that has made progress.</summary>
     public Task ForgetAsync(WorkKind kind, string key) => store.ForgetAsync(kind, key);
 
-    /// <summary>Runs a whole round of a loop or job. A failure outside its items is recorded until a round succeeds, and is thrown on.</summary>
+    /// <summary>
+    /// Runs a whole round of a loop or job. A failure outside its items is recorded until a round succeeds, and is
+    /// rethrown.
+    /// </summary>
     public async Task WatchAsync(WorkKind kind, string name, Func<Task> round, CancellationToken cancel)
     {
         var key = RoundPrefix + name;
@@ -206,7 +209,10 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         }
     }
 
-    /// <summary>Any other error of the database counts if it can be recorded, because the database then works.</summary>
+    /// <summary>
+    /// Cancellations, timeouts and outages do not count. Any other database error counts if it can be recorded, because
+    /// that shows that the database works.
+    /// </summary>
     private bool IsOwnFault(Exception fault) =>
         fault is not (OperationCanceledException or TimeoutException)
         && !database.IsTransient(fault)

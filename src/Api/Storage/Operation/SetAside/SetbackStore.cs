@@ -2,7 +2,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Operation.SetAside;
 
-/// <summary>The items that a host is working on. Their row outlives the work only if the host ends meanwhile.</summary>
+/// <summary>
+/// The items that a host is working on. The attempt's row is deleted after the work, so a row that remains shows that
+/// the host has crashed.
+/// </summary>
 internal sealed record Attempt(string Kind, IReadOnlyList<string> Keys)
 {
     public Guid Id { get; init; } = Guid.NewGuid();
@@ -68,7 +71,8 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
     internal Task EndAsync(Attempt attempt) => WriteAsync([Delete.With($"{AttemptPrefix}{attempt.Id}")]);
 
     /// <summary>
-    /// Counts a crash for the items of every unfinished attempt. It may be that of another host, which is still working. That does
+    /// Counts a crash for the items of every unfinished attempt. The attempt may belong to another host that is still
+    /// working on it. That does
     /// no harm, because each attempt is counted only once.
     /// </summary>
     internal async Task CountCrashesAsync(CancellationToken cancel)
@@ -91,7 +95,7 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
 
     private static string NameOf(string kind, string key) => $"{SetbackPrefix}{kind}/{key}";
 
-    /// <returns>the values by the rest of their names</returns>
+    /// <returns>the values, by their setting names without the prefix</returns>
     private async Task<Dictionary<string, T>> ReadAsync<T>(string prefix, CancellationToken cancel)
     {
         var rows = await database.ListAsync(
@@ -102,7 +106,9 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
         return rows.ToDictionary(row => row.Name[prefix.Length..], row => JsonSerializer.Deserialize<T>(row.Json)!);
     }
 
-    /// <summary>It is never cancelled, because a host that stops in good order must leave no attempt behind.</summary>
+    /// <summary>
+    /// The write is never cancelled, because a host that shuts down normally must leave no attempt behind.
+    /// </summary>
     private async Task WriteAsync(IEnumerable<Call> calls)
     {
         if (calls.ToArray() is [_, ..] some)

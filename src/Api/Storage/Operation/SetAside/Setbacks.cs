@@ -3,8 +3,8 @@ namespace Procedures.Api.Storage.Operation.SetAside;
 // It is stored as JSON, so its names must never change.
 /// <summary>What has gone wrong with an item of background work since it last succeeded.</summary>
 /// <param name="Failures">attempts that ended with an exception</param>
-/// <param name="Crashes">attempts during which the host ended</param>
-/// <param name="At">the real time of the last one</param>
+/// <param name="Crashes">attempts during which the host crashed</param>
+/// <param name="At">the real time of the last failure or crash</param>
 public sealed record Setbacks(int Failures, int Crashes, DateTimeOffset At)
 {
     /// <summary>A few power cuts in a row must not set a good item aside.</summary>
@@ -17,7 +17,8 @@ public sealed record Setbacks(int Failures, int Crashes, DateTimeOffset At)
     internal bool IsSetAside => Failures >= MaxAttempts || Crashes >= MaxAttempts;
 
     /// <summary>
-    /// An item that keeps failing is tried after a minute, then after twice as long each time. One that ends the host waits for an
+    /// An item that keeps failing is tried after a minute, then after twice as long each time. An item that keeps
+    /// crashing the host waits for an
     /// administrator.
     /// </summary>
     internal bool MayBeTried(DateTimeOffset now)

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Operation.Systems;
 
-/// <param name="Organisation">it reaches the cases of this unit and below</param>
+/// <param name="Organisation">the account has access to the cases of this unit and of the units below it</param>
 public sealed record ServiceAccount(
     string Id,
     string Name,

@@ -13,8 +13,8 @@ public readonly record struct WebhookId(CaseId Case, int Number)
             : null;
 }
 
-/// <summary>What became of a message.</summary>
-/// <param name="LastAnswer">an HTTP status, or one of our own words; never text of the other system</param>
+/// <summary>The delivery status of a message.</summary>
+/// <param name="LastAnswer">an HTTP status, or one of our status codes; never text from the other system</param>
 public sealed record Webhook(
     WebhookId Id,
     string Connection,

@@ -5,7 +5,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Operation.Systems;
 
-/// <summary>The messages that steps send to other systems. Tries follow real time.</summary>
+/// <summary>
+/// The messages that steps send to other systems. Retries are scheduled in real time, not by the clock of cases.
+/// </summary>
 [Singleton]
 public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 {
@@ -70,7 +72,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         """
     );
 
-    /// <summary>The rows that share the commit of an entry.</summary>
+    /// <summary>Returns the outbox calls to write in the same commit as an entry.</summary>
     /// <param name="undoneFrom">the first entry that this one undoes</param>
     internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry, int? undoneFrom, Instant realNow)
     {
@@ -129,7 +131,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 
     public Call Requeuing(WebhookId id) => Requeue.With(id.Case, id.Number, clock.Real);
 
-    /// <summary>Returns a case's messages. The caller has checked the gate for the case.</summary>
+    /// <summary>Returns a case's messages. The caller has checked access to the case.</summary>
     public async Task<IReadOnlyList<Webhook>> ListForCaseAsync(CaseId id) =>
         await database.ListAsync(ReadOfCase.With(id), Read);
 

@@ -3,7 +3,9 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Papers.Signing;
 
-/// <summary>Stores the PDF that a paper's signers download, and the files that they bring back. The caller checks the gate.</summary>
+/// <summary>
+/// Stores the PDF that a paper's signers download, and the files that they bring back. The caller checks access.
+/// </summary>
 [Singleton]
 public sealed class SignedFileStore(IDatabase database)
 {

@@ -27,7 +27,7 @@ public sealed record SubmittedDraft
     /// <summary>The other wording that the signer has answered before, or that the body voted on. Null: there is none.</summary>
     public IReadOnlyList<string>? Earlier { get; init; }
 
-    /// <summary>"8/9". Null: the issuer has not voted.</summary>
+    /// <summary>The result of the vote, such as "8/9". Null: the issuer has not voted.</summary>
     public string? Votes { get; init; }
 
     /// <summary>What the clerk typed, so that a colleague can issue it. Null: the form is untouched.</summary>
@@ -66,5 +66,5 @@ public sealed record DifferingFile(string Id, string Number, DateOnly Date)
 public sealed record ChangedPassage(string Before, string Removed, string Added, string After);
 
 /// <summary>A task with its latest request.</summary>
-/// <param name="Digest">of the text that was submitted</param>
+/// <param name="Digest">the digest of the text that was submitted</param>
 public sealed record SubmittedItem(WorkItemKey Work, string Request, ApprovalState State, string Digest);

@@ -7,7 +7,9 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Papers.Signing;
 
-/// <summary>Stores which organisations have switched signing on, and the submitted drafts. The caller checks the gate.</summary>
+/// <summary>
+/// Stores which organisations have switched signing on, and the submitted drafts. The caller checks access.
+/// </summary>
 [Singleton]
 public sealed class SigningStore(IDatabase database)
 {
@@ -98,7 +100,10 @@ public sealed class SigningStore(IDatabase database)
     public async Task<SigningRequest?> FindAsync(string id) =>
         (await database.ListAsync(ReadRequest.With(id), Read)).SingleOrDefault();
 
-    /// <summary>Oldest first. A request ends with its work, or when a newer one replaces it.</summary>
+    /// <summary>
+    /// Returns the requests that wait for a signer, the oldest first. A request ends with its task, or when a newer one
+    /// replaces it.
+    /// </summary>
     public Task<List<SigningRequest>> WaitingAsync(PersonId signer) =>
         database.ListAsync(ReadWaiting.With(signer), Read);
 
@@ -125,7 +130,7 @@ public sealed class SigningStore(IDatabase database)
         return items.ToDictionary(item => item.Work);
     }
 
-    /// <summary>Counts the requests of the work that somebody holds, by their state.</summary>
+    /// <summary>Counts the requests of the tasks that are assigned to the reader, by their state.</summary>
     public async Task<Dictionary<ApprovalState, int>> CountHeldAsync(ReadScope scope)
     {
         var call = CountHeld.With(scope.Person, InboxStore.LostPostsOf(scope));

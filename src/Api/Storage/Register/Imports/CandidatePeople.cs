@@ -6,10 +6,13 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Storage.Register.Imports;
 
-/// <summary>What a line of a list says about who is meant.</summary>
+/// <summary>The data in a line of a list that identifies a person.</summary>
 public sealed record SoughtPerson(string Name, string? MemberNumber, PersonKeys Keys);
 
-/// <summary>Reads the keys of the people whom the lines of a list may mean. A short list reads few people, however large the register is.</summary>
+/// <summary>
+/// Reads the keys of the people who may match the lines of a list. A short list reads few people, however large the
+/// register is.
+/// </summary>
 /// <param name="on">the day of the list</param>
 public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
 {

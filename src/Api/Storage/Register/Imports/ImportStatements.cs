@@ -38,7 +38,7 @@ internal static class ImportStatements
         """
     );
 
-    // a cell's first members change no earlier base
+    // only cells that already have full members: a cell's first members change the base of no earlier vote
     public static readonly Statement Joining = new(
         $"""
         select organisation, valid_from, record from import_rows where {IsNewPerson}
@@ -75,7 +75,7 @@ internal static class ImportStatements
         """
     );
 
-    // the lines that write, or have written and are not kept
+    // the lines that confirming writes, or that an undo reverses (all but the kept ones)
     public static readonly Statement Lines = new($"{LinesAfter} order by number limit $3:int");
     public static readonly Statement Changes = new($"{LinesAfter} and seen is not null order by number limit $3:int");
     public static readonly Statement WithCards = new(
@@ -121,7 +121,7 @@ internal static class ImportStatements
         "update import_rows set kept = true where import = $1:int and number = $2:int"
     );
 
-    // the claims of people who are taken off the lists
+    // frees the member numbers of the people who are taken off the lists
     public static readonly Statement ReleaseNumbers = new(
         $"update held_numbers set sharer = person where kind = '{HeldNumbers.OfMember}' and person in (select person from import_rows where {IsNewPerson} and not kept)"
     );

@@ -28,7 +28,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         """;
     private const int BlockSize = 5_000;
 
-    // how long a reading host may be silent before another host starts again
+    // if the reading host does not renew its claim within this time, another host starts the import again
     private static readonly TimeSpan ClaimLength = TimeSpan.FromSeconds(20);
 
     private static readonly Statement Add = new(

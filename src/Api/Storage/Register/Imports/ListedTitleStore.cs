@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register.Imports;
 
-/// <summary>The column of posts, as an imported list has it for one member.</summary>
+/// <summary>The text in an imported list's column of posts, for one member.</summary>
 public sealed record ListedTitles(int Import, PersonId Person, string Name, OrganisationId Cell, string Words);
 
 /// <summary>Reads the titles of imported lists, from which seats are suggested.</summary>

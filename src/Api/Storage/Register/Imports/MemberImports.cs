@@ -15,7 +15,9 @@ public sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory?
     public IReadOnlyList<VoteBaseChange> Bases { get; init; } = [];
 }
 
-/// <summary>Writes a list of members into the register, or undoes that, inside the one transaction of the act.</summary>
+/// <summary>
+/// Writes a list of members into the register, or undoes that, inside the transaction of the officer's action.
+/// </summary>
 public sealed class MemberImports(IDatabase database, RegisterPeople people, MemberRules rules, CaseClock clock)
 {
     private const int BlockSize = 250;
@@ -79,7 +81,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         }
         await FollowCardsAsync(transaction, import, holders => HeldNumbers.FollowingRecords(holders, now));
         await NewAddresses.UpdateOutboxAsync(transaction, clock);
-        // the people of a list may be namesakes
+        // the reference data caches the groups of namesakes, which this list may have changed
         await transaction.WriteAsync([Rules.ReferenceDataCache.Invalidating()]);
         var ended = EndedPosts(import, directory, moved);
         await transaction.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
@@ -149,7 +151,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         await FollowCardsAsync(transaction, import, HeldNumbers.FollowingRestoredRecords);
         var keptNames = await transaction.ListAsync(ImportStatements.Kept.With(import.Number), row => row.Text(0));
         await NewAddresses.UpdateOutboxAsync(transaction, clock);
-        // the people of a list may be namesakes
+        // the reference data caches the groups of namesakes, which this list may have changed
         await transaction.WriteAsync([Rules.ReferenceDataCache.Invalidating()]);
         // restore the posts that ended because somebody moved, unless they were changed since
         var posts = import.Outcome!.Posts.IsDefaultOrEmpty
@@ -176,7 +178,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         return await FirstLists.ReadAsync(transaction, cells);
     }
 
-    /// <summary>The bases that differ with and without these people, whom only the import knows.</summary>
+    /// <summary>
+    /// Returns the vote bases that change when these people are added or removed. Their records are read from the lines
+    /// of the import.
+    /// </summary>
     private async Task<List<VoteBaseChange>> BasesOfAsync(
         ITransaction transaction,
         Call people,
@@ -289,7 +294,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
     }
 
     /// <summary>
-    /// Asks the rules again, because a preview may be days old, and sets aside the lines that they refuse. New people get their member
+    /// Checks the rules again, because a preview may be days old, and sets aside the lines that they refuse. New people
+    /// get their member
     /// numbers. Returns how many lines were set aside.
     /// </summary>
     private async Task<int> ClaimNumbersAsync(ITransaction transaction, Import import, Instant now)

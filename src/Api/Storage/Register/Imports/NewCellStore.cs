@@ -3,10 +3,16 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register.Imports;
 
-/// <summary>Creates the cells that a list of members brings with it, or takes them back, inside the transaction of the import.</summary>
+/// <summary>
+/// Creates the cells that a list of members brings with it, or removes them again, inside the transaction of the
+/// import.
+/// </summary>
 public static class NewCellStore
 {
-    /// <summary>The preview's lines name the cells by id, so the preview is void if the tree has changed beneath them.</summary>
+    /// <summary>
+    /// Checks whether the new cells still fit into the tree. The preview's lines refer to them by id, so the preview is
+    /// invalid if they do not.
+    /// </summary>
     public static bool StillFit(Import import, OrganisationDirectory directory, DateOnly today)
     {
         var cells = CellsOf(import);

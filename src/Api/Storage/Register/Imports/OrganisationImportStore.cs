@@ -5,7 +5,9 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Storage.Register.Imports;
 
-/// <summary>Writes a list of organisations into the tree, or undoes that, inside the one transaction of the act.</summary>
+/// <summary>
+/// Writes a list of organisations into the tree, or undoes that, inside the transaction of the officer's action.
+/// </summary>
 public static class OrganisationImportStore
 {
     private static readonly Text ChangedSincePreview = new(

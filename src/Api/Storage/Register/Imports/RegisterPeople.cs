@@ -49,7 +49,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         Ints
     );
 
-    // the person who imports must not learn of secret cases
+    // the person who imports must not learn of restricted cases
     private static readonly Statement OpenCases = new(
         $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({IdParameters}) and status in ('running', 'suspended') order by number",
         Ints
@@ -110,7 +110,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     public Task<ILookup<string, PersonId>> CardHoldersAsync(IEnumerable<string> numbers, CancellationToken cancel) =>
         HeldNumbers.HoldersAsync(database.Reader(cancel), RecordKinds.Card, numbers);
 
-    /// <summary>The card's number out of its record.</summary>
+    /// <summary>Reads the card's number from the JSON of its record.</summary>
     public static string? NumberOf(string data) =>
         JsonElement.Parse(data) is var card && card.TryGetProperty("number", out var number)
             ? number.GetString()

@@ -6,10 +6,10 @@ namespace Procedures.Api.Storage.Register.People;
 
 /// <summary>
 /// People who share a name. The reference data holds those who also share a cell, so every list and email can tell them
-/// apart without a statement of its own.
+/// apart without another database query.
 /// </summary>
 /// <param name="groups">a group of one says that this person has no namesake</param>
-/// <param name="others">is asked about anybody who is in none of these groups</param>
+/// <param name="others">the groups to search for anybody who is in none of these</param>
 public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, NamesakeGroups? others = null)
 {
     public static readonly NamesakeGroups None = new([]);

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register.People;
 
-/// <summary>Who a person of the register is. The caller decides who may see it.</summary>
+/// <summary>The basic details that identify a person in the register. The caller decides who may see it.</summary>
 public sealed record PersonSummary(PersonId Id, string Name, string State, OrganisationId Cell, KnownDay? Born)
 {
     internal const string Select = "select id, name, state, cell, birth_date, birth_known, join_date from persons";

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Reminders.Mail;
 
-/// <summary>What has become of a reminder or notice to one person.</summary>
+/// <summary>The delivery status of a reminder or notice to one person.</summary>
 /// <param name="State">its state in the outbox; once it is gathered, that of the morning email</param>
 /// <param name="Reason">one of <see cref="MailReasons"/></param>
 /// <param name="WrittenAt">when that email was written, in case time</param>
@@ -24,11 +24,11 @@ public sealed class CaseDeliveries(CaseId @case)
 
     internal void AddReminder(string key, MailDelivery delivery) => reminders[key] = delivery;
 
-    /// <summary>The notices of one entry to one person travel together.</summary>
+    /// <summary>The notices of one entry to one person are sent together, so they share one status.</summary>
     internal void AddNotice(int entry, PersonId to, MailDelivery delivery) => notices.TryAdd((entry, to), delivery);
 }
 
-/// <summary>Follows the reminders and notices of a case into the emails that contain them.</summary>
+/// <summary>Reads the delivery status of a case's reminders and notices from the emails that contain them.</summary>
 [Singleton]
 public sealed class DeliveryStore(IDatabase database)
 {

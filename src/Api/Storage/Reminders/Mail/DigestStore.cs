@@ -77,7 +77,10 @@ public sealed class DigestStore(IDatabase database)
         """
     );
 
-    /// <summary>Deadlines that are late or fall due until a day, and parked cases, within a unit ("/": everywhere).</summary>
+    /// <summary>
+    /// Returns the deadlines that are overdue or fall due by a given day, and parked cases, within a unit ("/":
+    /// everywhere).
+    /// </summary>
     public async Task<List<OpenItem>> ItemsAsync(
         string path,
         DateOnly until,
@@ -96,7 +99,9 @@ public sealed class DigestStore(IDatabase database)
         return collector.Found;
     }
 
-    /// <summary>The deadlines that can concern the leaders of one unit. It does not read all that is due in the province.</summary>
+    /// <summary>
+    /// The deadlines that can concern the leaders of one unit. It avoids reading every deadline of the province.
+    /// </summary>
     public async Task<List<OpenItem>> ItemsOfLeaderAsync(
         OrganisationId unit,
         DateOnly until,
@@ -311,8 +316,8 @@ public sealed class DigestStore(IDatabase database)
         }
 
         /// <summary>
-        /// Returns whether a deadline is somebody's work, and how often its reminder schedule repeats it. A span that only watches, or that runs out
-        /// by itself, is nobody's work.
+        /// Returns whether a deadline is somebody's work, and how often its reminder schedule repeats it. A span that
+        /// only monitors, or that expires automatically, is nobody's work.
         /// </summary>
         private (bool IsWork, int Every) ScheduleOf(string version, string of, DateOnly due)
         {

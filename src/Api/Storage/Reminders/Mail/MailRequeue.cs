@@ -22,7 +22,7 @@ public static class MailRequeue
         $"{Queue} where {Failed} and {ByClass.NeedToKnow} and due_at >= $2:long"
     );
 
-    /// <summary>A restricted email is treated like one that does not exist.</summary>
+    /// <summary>Queues one failed email again. A restricted email is treated like one that does not exist.</summary>
     public static Call One(long id, Instant now) => ById.With(now, id);
 
     public static Call OrdinarySince(Instant since, Instant now) => Ordinary.With(now, since);

@@ -2,10 +2,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Reminders.Mail;
 
-/// <summary>How the last sending went. It is stored as JSON: its names never change.</summary>
+/// <summary>The result of the last round of sending. It is stored as JSON: its names never change.</summary>
 /// <param name="At">when it ended, in real time</param>
 /// <param name="Offered">how many emails were offered to the server since the last minute without any</param>
-/// <param name="Paused">the server took no more email</param>
+/// <param name="Paused">the server accepted no more emails</param>
 /// <param name="Fault">the server's answer, when an administrator has to look into it</param>
 public sealed record MailServerState(DateTimeOffset At, int Offered, bool Paused, string? Fault)
 {

@@ -15,7 +15,7 @@ public sealed record MailSource(CaseState? Case, CaseEntry? Entry)
 /// <summary>A step at which some case waits. It does not say which case.</summary>
 public sealed record WaitingStep(string DefinitionVersion, string Step, bool IsOnSheet);
 
-/// <summary>Reads what emails are written from. The reads are not filtered by reader.</summary>
+/// <summary>Reads the data from which emails are written. The reads are not filtered by reader.</summary>
 [Singleton]
 public sealed class MailSourceStore(IDatabase database)
 {

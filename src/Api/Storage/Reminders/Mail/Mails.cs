@@ -71,11 +71,17 @@ internal static class ReminderKey
 /// <summary>A notice of a step; its text was filled when the step was taken.</summary>
 public sealed record NoticeMail(string Step, string As, Text Subject, Text Body) : MailModel;
 
-/// <summary>News of a meeting to come. It goes out at once: a calendar does not wait for the morning's email.</summary>
+/// <summary>
+/// News of an upcoming meeting. It is sent at once, not with the morning email, so that the receiver's calendar is up
+/// to date.
+/// </summary>
 /// <param name="Sequence">grows with each update of the same meeting</param>
 public sealed record InvitationMail(MeetingCalled Called, int Sequence, Instant SentAt) : MailModel;
 
-/// <summary>A colleague has asked the receiver, or has answered. It goes out at once, because somebody waits.</summary>
+/// <summary>
+/// A colleague has asked the receiver a question, or has answered one. The email is sent at once, because somebody is
+/// waiting.
+/// </summary>
 /// <param name="From">the colleague's name</param>
 public sealed record QuestionMail(string? Step, string From, bool IsAnswer) : MailModel;
 
@@ -122,19 +128,19 @@ public sealed record MorningMail(
     /// <summary>At the beginning of a week, a leader reads this in place of the tasks and the units.</summary>
     public Brief? Brief { get; init; }
 
-    /// <summary>Why it comes today. The subject begins with this.</summary>
+    /// <summary>Why the email is sent today. Its subject begins with this.</summary>
     public MorningCause? Cause { get; init; }
 
     /// <summary>The tasks that have gone to other people; null if there are none.</summary>
     public LostTasks? Lost { get; init; }
 }
 
-/// <param name="Count">how many there are that the receiver may still know of</param>
-/// <param name="Named">the first of those</param>
+/// <param name="Count">the number of lost tasks that the receiver may still know of</param>
+/// <param name="Named">the first few of those tasks</param>
 /// <param name="OfFormerPost">tasks of an ended post have gone too; they are neither named nor counted</param>
 public sealed record LostTasks(int Count, ImmutableArray<MorningTask> Named, bool OfFormerPost);
 
-/// <param name="News">"Vừa quá hạn"</param>
+/// <param name="News">what has happened, such as "Vừa quá hạn" (just became overdue)</param>
 public sealed record MorningCause(CaseId Case, Text News);
 
 /// <param name="Assignees">who has the work that the limit covers; empty while the case only waits</param>
@@ -203,7 +209,7 @@ public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, Immuta
 }
 
 /// <param name="Passing">it is about a deadline, so it is valid only on its morning</param>
-/// <param name="Kind">the heading under which many like it share one line</param>
+/// <param name="Kind">the heading under which many similar notices share one line</param>
 public sealed record MorningNotice(CaseId Case, Text Title, Text Words, bool Passing, Text? Kind = null)
 {
     /// <summary>When the case caused it. Null in emails of earlier releases.</summary>
@@ -241,7 +247,7 @@ public sealed record VoteBaseMail(string ByName, Text Title, OrganisationId Orga
 /// <param name="Stamp">the account's stamp; the email is not sent once the account has another</param>
 public sealed record PasswordMail(string Stamp, DateOnly LastDay) : MailModel;
 
-/// <summary>The ways into the recipient's account have changed.</summary>
+/// <summary>The sign-in methods of the recipient's account have changed.</summary>
 public sealed record AccountMail(Text News) : MailModel;
 
 /// <summary>Checks of the installation have begun to fail.</summary>

@@ -15,7 +15,7 @@ public sealed record MorningBatch(PersonId Person, string Name)
     /// <summary>The deadlines that now count as reported.</summary>
     public List<ReportedDeadline> Lines { get; } = [];
 
-    /// <summary>The gains and losses of tasks that now count as told.</summary>
+    /// <summary>The gains and losses of tasks that now count as reported to the person.</summary>
     public List<MovedWork> Moves { get; } = [];
 
     /// <summary>Rows that wait for a later email, each with one of <see cref="MailReasons"/>.</summary>

@@ -138,7 +138,7 @@ public sealed class MorningStore(
         return unmailed.ToLookup(line => line.Person, line => (line.Place, limits.Compute(line.Listed).Binding?.Due));
     }
 
-    /// <summary>The people who have gained or lost a task, and have not been told.</summary>
+    /// <summary>The people who have gained or lost a task, and have not been notified.</summary>
     public async Task<HashSet<PersonId>> WithMovedWorkAsync(CancellationToken cancel = default) =>
         [.. await database.ListAsync(MovedWorkStore.ReadPeople.With(), row => row.Person(0), cancel)];
 

@@ -16,16 +16,16 @@ public sealed record MovedWork(CaseId Case, int Item, int Entry, string Step, Or
     public bool IsLost { get; init; }
     public bool IsRestricted { get; init; }
 
-    /// <summary>The person had it by a post that has ended, and may no longer know of its case.</summary>
+    /// <summary>The person had the task through a post that has ended, and may no longer know of its case.</summary>
     public bool IsOfFormerPost { get; init; }
     public DateOnly? Due { get; init; }
 }
 
-/// <summary>Keeps who has gained or lost a task, until an email has told them.</summary>
+/// <summary>Keeps who has gained or lost a task, until an email has notified them.</summary>
 [Singleton]
 public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    // The loss of restricted work is never told: its reason may be that the case now concerns the reader.
+    // Nobody is notified of losing a restricted task, because the reason may be that the case now concerns the reader.
     private static readonly string IsNews = $"""
         w.state = 'open' and case when a.box in ('mine', 'queue') then not m.had else m.had and w.{ByClass.Unrestricted} end
         """;
@@ -60,7 +60,9 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
         $"delete from moved_work as m where not exists (select 1 from {Tasks} where {OfRow} and {IsNews})"
     );
 
-    /// <summary>The calls to write with the entry. Whoever moved the task knows of it.</summary>
+    /// <summary>
+    /// Returns the calls that record a move, to write with its entry. The person who moved the task is not notified.
+    /// </summary>
     internal static IEnumerable<Call> Noting(
         CaseId @case,
         int item,
@@ -84,7 +86,7 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
     public Task<List<(PersonId Person, Instant At)>> LastMovesAsync(CancellationToken cancel) =>
         database.ListAsync(ReadLastMoves.With(), row => (row.Person(0), row.Instant(1)), cancel);
 
-    /// <summary>Leaves the person's moves until that time to the morning email.</summary>
+    /// <summary>Postpones the person's moves up to that time, so that the morning email reports them.</summary>
     public Task PostponeAsync(PersonId person, Instant until, CancellationToken cancel) =>
         database.WriteAsync([Postpone.With(person, until)], cancel);
 

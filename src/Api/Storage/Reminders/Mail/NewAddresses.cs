@@ -4,13 +4,17 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Reminders.Mail;
 
-/// <summary>Updates the outbox after an act has changed email addresses, in the transaction of that act.</summary>
+/// <summary>
+/// Updates the outbox after an action has changed email addresses, in the transaction of that action.
+/// </summary>
 public static class NewAddresses
 {
     /// <summary>The note on an email that has waited for its address.</summary>
     public const string HasWaited = "Đã bổ sung địa chỉ thư";
 
-    /// <summary>Older news is not sent late.</summary>
+    /// <summary>
+    /// Follow-ups, campaign emails and notices that have waited for an address longer than this are not sent.
+    /// </summary>
     public const int RecentDays = 7;
 
     private const string PresentAddress = "(select email from persons where persons.id = outbox.person)";

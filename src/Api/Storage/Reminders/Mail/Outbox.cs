@@ -70,7 +70,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     // No email is postponed for so long. One that is due later was written before the clock was set back.
     private const long MaxWait = 65 * 60_000;
 
-    // What somebody waits for goes first, and summaries go last.
+    // Emails that somebody is waiting for are sent first, and summaries last.
     private const string Urgency = $"""
         case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}', '{MailKinds.FollowUp}', '{MailKinds.Question}', '{MailKinds.MovedWork}') then 0
              when kind in ('{MailKinds.Reminder}', '{MailKinds.Restricted}', '{MailKinds.Morning}') then 1
@@ -236,7 +236,9 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     public async Task<int> MarkNotConfiguredAsync(CancellationToken cancel = default) =>
         (await database.WriteAsync([MarkNotConfigured.With()], cancel))[0];
 
-    /// <summary>Returns the call that queues an email about no case, for the commit of the act that causes it.</summary>
+    /// <summary>
+    /// Returns the call that queues an email about no case, for the commit of the action that causes it.
+    /// </summary>
     public Call Queuing(string key, string kind, PersonId person, string name, MailModel content, Instant queuedAt) =>
         Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(content), queuedAt, Now);
 
@@ -254,7 +256,9 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         CancellationToken cancel = default
     ) => await database.TryWriteAsync(Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now), cancel);
 
-    /// <summary>Envelopes, newest first; for administrators alone. Emails of secret cases and steps are not among them.</summary>
+    /// <summary>
+    /// Lists envelopes, the newest first, for administrators only. Emails of restricted cases and steps are left out.
+    /// </summary>
     public async Task<OutboxListing> ListAsync(
         ReadScope scope,
         string? state = null,
@@ -309,7 +313,10 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Id) : null);
     }
 
-    /// <summary>An email with what it says, for an administrator of an installation without a mail server; null for secret ones.</summary>
+    /// <summary>
+    /// Returns an email with its content, for an administrator of an installation without a mail server. Null for a
+    /// restricted email.
+    /// </summary>
     public async Task<OutboxMail?> FindAsync(ReadScope scope, long id, CancellationToken cancel = default)
     {
         if (!scope.Administrator)
@@ -347,7 +354,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     public async Task<string?> ModelAsync(string key, CancellationToken cancel) =>
         (await database.ListAsync(ReadModel.With(key), row => row.DecryptedTextOrNull(0), cancel)).FirstOrDefault();
 
-    /// <summary>Whether an email waits that an administrator may know of.</summary>
+    /// <summary>Checks whether an unrestricted email is queued. An administrator may know only of those.</summary>
     public Task<bool> HasOrdinaryWaitingAsync() => database.AnyAsync(AnyOrdinaryWaiting.With(), default);
 
     public Task<long> CountWaitingAsync() => database.SingleAsync(CountWaiting.With(), row => row.Long(0));

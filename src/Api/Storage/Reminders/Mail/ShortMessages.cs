@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Reminders.Mail;
 /// <summary>The whole content of a short message: how many things wait, and the earliest due date.</summary>
 public sealed record ShortMessage(int Count, DateOnly? Due = null) : MailModel;
 
-/// <summary>Rows of the outbox that go to the office's gateway, each beside an email.</summary>
+/// <summary>Rows of the outbox that go to the office's gateway for short messages. Each accompanies an email.</summary>
 public static class ShortMessages
 {
     private static readonly Statement OutdateEarlier = new(

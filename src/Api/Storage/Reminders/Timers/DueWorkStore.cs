@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Reminders.Timers;
 
-/// <summary>What the host's own jobs read. Nothing of it is shown to anybody.</summary>
+/// <summary>The queries of the host's background jobs. Their results are never shown to users.</summary>
 [Singleton]
 public sealed class DueWorkStore(IDatabase database)
 {

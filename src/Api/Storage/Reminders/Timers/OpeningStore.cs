@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Reminders.Timers;
 
-/// <summary>What the morning's openings read of a whole province at once.</summary>
+/// <summary>Reads the data of the whole province at once, for the job that opens due cases in the morning.</summary>
 [Singleton]
 public sealed class OpeningStore(IDatabase database)
 {

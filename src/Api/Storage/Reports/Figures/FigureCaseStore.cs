@@ -228,8 +228,8 @@ public sealed class FigureCaseStore(
     }
 
     /// <summary>
-    /// The cells in the scope of the latest campaign over each, and which of them have held their congress by the period's
-    /// end; null: there was none.
+    /// Returns the cells that are in a congress campaign, and whether each has held its congress by the period's end.
+    /// For each cell, the latest campaign that covers it counts. Null if there was no campaign.
     /// </summary>
     private async Task<IReadOnlyList<FigureCase>?> CongressesAsync(
         string path,
@@ -272,7 +272,10 @@ public sealed class FigureCaseStore(
         }
     }
 
-    /// <summary>The campaigns of cells' congresses that were launched by the end of a period, the latest first, and which of their procedures those are.</summary>
+    /// <summary>
+    /// Returns the campaigns of cells' congresses that were launched by the end of a period, the latest first. Each
+    /// comes with the index of its congress procedure.
+    /// </summary>
     private async Task<IEnumerable<(CampaignHead Head, Campaign Campaign, int Opens)>> CongressCampaignsAsync(
         FigurePeriod period,
         CancellationToken cancel

@@ -22,7 +22,7 @@ public sealed record CellMeetingCounts(FigureNumber Keeping)
     public ImmutableArray<(OrganisationId Cell, bool Keeps)> Owing { get; init; } = [];
 }
 
-/// <summary>What became of a meeting that a cell owed.</summary>
+/// <summary>The status of a meeting that a cell had to hold.</summary>
 public enum OwedState
 {
     /// <summary>It can still be entered.</summary>
@@ -239,7 +239,9 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
         }
     }
 
-    /// <summary>A cell that is late only with the papers after its meeting has met.</summary>
+    /// <summary>
+    /// Checks whether the meeting step itself is overdue. If only the papers after it are overdue, the cell has met.
+    /// </summary>
     private bool IsAtMeeting(OverdueItem late) =>
         referenceData.Current.Definitions.Find(late.Case.DefinitionVersion)?.Nodes.GetValueOrDefault(late.Of)
         is Meeting;

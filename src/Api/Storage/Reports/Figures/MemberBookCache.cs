@@ -110,7 +110,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private sealed record RowCount((long LastId, long RecentRows, long Version) Mark, long Rows);
 
     /// <param name="Rows">how many rows it was read from</param>
-    /// <param name="Recent">the latest of them</param>
+    /// <param name="Recent">the ids of the latest rows</param>
     private sealed record Snapshot(MemberBook Book, long Rows, long Last, ImmutableHashSet<long> Recent);
 
     /// <summary>Puts the rows of each person together.</summary>

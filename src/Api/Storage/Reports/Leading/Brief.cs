@@ -1,10 +1,10 @@
 namespace Procedures.Api.Storage.Reports.Leading;
 
 /// <summary>A leader's weekly brief in words. The page, the email and the Word file all show this. Addresses begin with "/".</summary>
-/// <param name="Week">"Tuần 14/06"</param>
-/// <param name="Headline">the worst news in one sentence; without any, the week's change</param>
-/// <param name="AsOf">"Số liệu lúc 07:45 14/06/2027"</param>
-/// <param name="Needs">at most three things that need the reader</param>
+/// <param name="Week">the name of the week, such as "Tuần 14/06"</param>
+/// <param name="Headline">the worst news in one sentence; if there is none, the week's change</param>
+/// <param name="AsOf">the time of the figures, such as "Số liệu lúc 07:45 14/06/2027"</param>
+/// <param name="Needs">at most three things that need the reader's attention</param>
 /// <param name="Changes">the figures that moved, the worse ones first</param>
 public sealed record Brief(string Unit, string Week, string Headline, string AsOf, BriefPart Needs, BriefPart Changes)
 {

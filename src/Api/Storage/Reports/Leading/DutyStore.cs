@@ -14,7 +14,7 @@ public sealed record Lapse(string Procedure, Period Period, string UnitPath, Dat
 /// <summary>A case of any procedure that an officer closed in bulk as lapsed.</summary>
 public sealed record BulkLapse(string UnitPath, DateOnly On);
 
-/// <summary>What became of the suggestions of one procedure to one organisation, by the ids of their periods.</summary>
+/// <summary>The outcome of the suggestions of one procedure to one organisation, by the ids of their periods.</summary>
 /// <param name="Settled">somebody opened the case, or dismissed the suggestion with a reason</param>
 /// <param name="SuggestedSince">a suggestion disappears when its last day has passed</param>
 public sealed record SuggestedPeriods(
@@ -57,7 +57,7 @@ public sealed class DutyStore(IDatabase database)
         "select occasion, since, dismissed_at from suggestions where procedure = $1:text and place = $2:int and person is null"
     );
 
-    /// <param name="path">of a unit; the units below it are read too</param>
+    /// <param name="path">the path of a unit; the units below it are read too</param>
     public async Task<List<Lapse>> LapsesAsync(string path, IEnumerable<(string Procedure, Period Period)> duties)
     {
         var lapses = new List<Lapse>();

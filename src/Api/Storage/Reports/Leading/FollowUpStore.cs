@@ -35,7 +35,9 @@ public sealed record FollowedUpFigure(int Unit, string Words, string Address)
 /// <param name="Asks">the reply that is required</param>
 public sealed record FollowUp(PersonId Person, DateOnly Day, string LeaderName, FollowUpReply Asks, string Message)
 {
-    /// <summary>All of one unit. Empty if the follow-up is about overdue work.</summary>
+    /// <summary>
+    /// The figures that it is about, all of the same unit. Empty if the follow-up is about overdue work.
+    /// </summary>
     public IReadOnlyList<FollowedUpFigure> Figures { get; init; } = [];
 
     public string? Answer { get; init; }
@@ -84,7 +86,7 @@ public sealed class FollowUpStore(IDatabase database)
         "update urgings set answer = $3:text, promised_day = $4:day where person = $1:int and day = $2:day"
     );
 
-    /// <summary>By case and deadline, the latest first.</summary>
+    /// <summary>Returns the follow-ups about these items, by case and deadline, the latest first.</summary>
     public async Task<ILookup<(CaseId, int), FollowUp>> ListAsync(IEnumerable<OverdueItem> items)
     {
         var found = new List<((CaseId, int) Key, FollowUp Urging)>();

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Schema;
 namespace Procedures.Api.Storage.Reports.Leading;
 
 /// <summary>A follow-up, as far as it was about the work of one organisation.</summary>
-/// <param name="Name">of the person who was followed up</param>
+/// <param name="Name">the name of the person who was followed up</param>
 /// <param name="IsOpen">the deadline of that work is still running; always true for figures</param>
 public sealed record FollowedUpTask(FollowUp Urging, string Name, string UnitPath, bool IsOpen)
 {
@@ -42,7 +42,10 @@ public sealed class FollowedUpTaskStore(IDatabase database)
         """
     );
 
-    /// <summary>The follow-ups about figures, in all units, that were sent or are promised from a date on.</summary>
+    /// <summary>
+    /// The follow-ups about figures, in all units, whose promised day is on or after a date. Without a promise, the day
+    /// of sending counts.
+    /// </summary>
     public Task<List<(FollowUp Urging, string Name)>> ListForFiguresAsync(DateOnly since) =>
         database.ListAsync(ReadOfFigures.With(since), row => (FollowUpStore.Read(row), row.Text(8)));
 

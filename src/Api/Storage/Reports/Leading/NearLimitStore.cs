@@ -11,7 +11,9 @@ public sealed record NearLimits(string UnitPath, string DefinitionVersion, strin
 [Singleton]
 public sealed class NearLimitStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    /// <summary>A week, so that each is in a weekly brief before it ends.</summary>
+    /// <summary>
+    /// How many days to look ahead: a week, so that each deadline appears in a weekly brief before it passes.
+    /// </summary>
     public const int Days = 7;
 
     private static readonly Statement Read = new(
@@ -25,7 +27,7 @@ public sealed class NearLimitStore(IDatabase database, ReferenceDataCache refere
         """
     );
 
-    /// <summary>Returns those of a unit and of all units below it.</summary>
+    /// <summary>Returns the counts of a unit and of all units below it.</summary>
     public async Task<ByUnit<NearLimits>> ByUnitAsync(string path, DateOnly today)
     {
         var automaticSpans = referenceData.Current.Definitions.AutomaticSpans.ToHashSet();

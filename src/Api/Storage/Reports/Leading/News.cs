@@ -24,8 +24,8 @@ public enum Signal
     Poor,
 }
 
-/// <summary>One thing that is wrong, with the one act that follows from it.</summary>
-/// <param name="Lead">"Kết nạp năm 2026 chậm 5 người so với kế hoạch"</param>
+/// <summary>One problem, with the action that the reader should take.</summary>
+/// <param name="Lead">the beginning of the sentence, such as "Kết nạp năm 2026 chậm 5 người so với kế hoạch"</param>
 /// <param name="Detail">the rest of the sentence, with how long it has lasted; it may be empty</param>
 public sealed record NewsLine(Signal Signal, string Lead, string Detail, string Button, string Address)
 {

@@ -67,7 +67,8 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         )
     );
 
-    // PostgreSQL underrates the cases of a unit, and would always start with them. Here it can only start with the late deadlines.
+    // PostgreSQL underestimates the number of cases in a unit, and would always start with them. Here it can only start
+    // with the late deadlines.
     // "> '-infinity'" drops no row, but PostgreSQL assumes that a range with two ends is narrow.
     private static readonly Statement FromFewLate = new(
         Select($"{IsLate} and d.due > '-infinity' and d.unit_path >= $2:text and d.unit_path < $3:text")

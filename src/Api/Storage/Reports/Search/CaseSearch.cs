@@ -14,13 +14,13 @@ public sealed record CaseSearch
     /// <summary>The paths of the organisations whose own cases are wanted.</summary>
     public string[]? Places { get; init; }
 
-    /// <summary>"2025-12", with the procedures that may have cases of it.</summary>
+    /// <summary>The id of a period, such as "2025-12", with the procedures that may have cases of it.</summary>
     public (string Id, string[] Procedures)? Period { get; init; }
 
     /// <summary>Each of these words must begin a word of the case's number, title or subject.</summary>
     public string? Words { get; init; }
 
-    /// <summary>The cases of few organisations are read whole and sorted.</summary>
+    /// <summary>If there are only a few organisations, all their cases are read and then sorted.</summary>
     internal bool HasFewPlaces => Places is { Length: <= FewPlaces };
 
     internal OrganisationId[]? Organisations => Places?.Select(UnitPaths.Last).ToArray();

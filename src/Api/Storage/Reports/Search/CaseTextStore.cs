@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Reports.Search;
 
 public sealed record CaseWithTexts(CaseState State, CasePassage[] Passages);
 
-/// <summary>Finds and reads the <see cref="CaseTexts"/> of cases. The caller checks the gate.</summary>
+/// <summary>Finds and reads the <see cref="CaseTexts"/> of cases. The caller checks access.</summary>
 [Singleton]
 public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referenceData)
 {
@@ -46,7 +46,7 @@ public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referen
             if (StoredCases.Fold(histories[id]) is not { } state)
                 continue;
             var passages = new CaseTexts(state, histories[id], definitions).Read(papersOf[id]);
-            // the id of the rows counts, also where entries were copied from another case
+            // use the id of the stored rows, because the entries may have been copied from another case
             found.Add(new(state with { Id = id }, passages));
         }
         return found;

@@ -14,7 +14,7 @@ namespace Procedures.Api.Storage.Reports.Search;
 /// <summary>A typed value with the label of its field, or a paragraph with the number of its paper.</summary>
 public sealed record CasePassage(TextKind Kind, Text Label, string Words);
 
-/// <summary>The texts of a case that everybody may read who sees the case. Nothing else enters the search index.</summary>
+/// <summary>The texts of a case that every reader of the case may see. Nothing else enters the search index.</summary>
 internal sealed partial class CaseTexts(
     CaseState state,
     IReadOnlyList<CaseEntry> history,
@@ -33,7 +33,9 @@ internal sealed partial class CaseTexts(
 
     private sealed record StepFields(Field[] WithText, Field[] WithPrivate);
 
-    /// <summary>A quick test for the writer of a step. It ignores who may read the texts.</summary>
+    /// <summary>
+    /// A quick test of whether a case may have texts, used when a step is stored. It ignores who may read the texts.
+    /// </summary>
     public static bool MayExistIn(CaseState state, Definition definition) =>
         !state.Papers.IsEmpty || ValuesOf(state, definition.For(state)).Any(IsTyped);
 
@@ -65,7 +67,8 @@ internal sealed partial class CaseTexts(
         let numbers = string.Join(", ", ValidNumbers(frozen, redacted))
         where numbers.Length > 0
         from paragraph in ParagraphsOf(frozen)
-        // to cut out only the value would show what it is, and "không" cut from a sentence would reverse it
+        // the whole paragraph is left out: removing only the value would reveal it, and removing "không" (not) would
+        // reverse the sentence
         where !hidden.Any(value => paragraph.Contains(value, StringComparison.OrdinalIgnoreCase))
         select new CasePassage(TextKind.Paper, new($"Số {numbers}", $"No. {numbers}"), paragraph);
 
@@ -93,7 +96,10 @@ internal sealed partial class CaseTexts(
             select entered;
     }
 
-    /// <summary>A template prints other values in its own words: a name for a member, or a whole sentence for a choice.</summary>
+    /// <summary>
+    /// Only texts and dates can be found in a printed paper. A template prints other values in different words: a name
+    /// for a member, or a whole sentence for a choice.
+    /// </summary>
     private static bool IsRecognisableInPrint(EnteredValue entered) =>
         entered.Field.Type is FieldType.Text or FieldType.LongText or FieldType.Date;
 

@@ -6,11 +6,14 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Reports.Search;
 
-/// <summary>Whose text it is, and by which place and day a search finds it.</summary>
+/// <summary>
+/// The case or person that a text belongs to, and the organisation and day by which a search can filter it.
+/// </summary>
 internal sealed record TextHead(IndexKey Owner, TextKind Kind, OrganisationId Organisation, DateOnly? Day);
 
 /// <summary>A row of search_texts.</summary>
-/// <param name="Seal">a hash of the terms and their text. To compare it is much quicker than to make the terms again</param>
+/// <param name="Seal">a hash of the terms and their text. Comparing it is much quicker than building the terms
+/// again</param>
 internal sealed record IndexRow(TextHead Head, long Seal, string Terms, long Id)
 {
     public const string Columns = "case_id, person, kind, organisation, day, seal, terms, id";
@@ -31,7 +34,7 @@ internal sealed record IndexedText(TextHead Head, string Words)
     /// <summary>Every row has this term, so that "verify" can count the rows of the full-text index.</summary>
     public const string CommonTerm = "all";
 
-    /// <summary>PostgreSQL takes a megabyte of terms for one row.</summary>
+    /// <summary>PostgreSQL allows at most one megabyte of terms in a row.</summary>
     private const int MaxTerms = 10_000;
 
     private static readonly Statement Insert = new(
@@ -51,7 +54,10 @@ internal sealed record IndexedText(TextHead Head, string Words)
         return MemberStates.IsMember(person.Text(2)) ? [new(head, person.Text(1))] : [];
     }
 
-    /// <summary>Nearly all cases recur. They are found by their member, unit, procedure or period.</summary>
+    /// <summary>
+    /// Whether the case's title is indexed. Nearly all cases are recurring, and those are found by their member, unit,
+    /// procedure or period instead.
+    /// </summary>
     public static bool HasTitle(CaseState @case) => @case.Occasion?.Period is null && !@case.Class.IsNeedToKnow();
 
     public static string TitleOf(CaseState @case) =>

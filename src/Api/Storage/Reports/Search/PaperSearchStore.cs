@@ -11,7 +11,9 @@ namespace Procedures.Api.Storage.Reports.Search;
 /// <summary>A paper with the case that issued it. One that a clerk noted in the register has no case.</summary>
 public sealed record FoundPaper(PaperRow Row, string? Procedure, string? SubjectName, PersonId? Subject = null);
 
-/// <summary>Finds papers by number. Restricted papers are never found: their circle must open the case instead.</summary>
+/// <summary>
+/// Finds papers by number. Restricted papers are never found: the people with access must open the case instead.
+/// </summary>
 [Singleton]
 public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache referenceData)
 {
@@ -40,7 +42,7 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
         return [.. open.SelectMany(sameKind => sameKind), .. withoutCase];
     }
 
-    /// <summary>What one version of the procedure made secret stays so.</summary>
+    /// <summary>A paper counts as restricted if any version of its procedure restricts it.</summary>
     private bool IsSecret(FoundPaper paper) =>
         referenceData
             .Current.Definitions.AllOf(paper.Procedure!)

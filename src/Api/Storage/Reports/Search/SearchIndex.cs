@@ -87,7 +87,8 @@ internal static class SearchIndex
         if (database is SqliteStore)
             return await database.ListAsync(InSqlite.With([Match(" AND ", " OR "), .. filters]), IndexKey.Read);
 
-        // GIN has no order, so it would read every row of a common word. The newest rows have enough of such a word.
+        // GIN has no order, so it would read every row of a common word. So the newest rows are scanned first: they
+        // have enough matches for such a word.
         var patterns = string.Join(',', words.Select(word => $"% {word} %"));
         foreach (var rows in places.Length == 0 ? RecentRowLimits : [])
         {

@@ -33,7 +33,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
         for (var blocks = 1; await locks.WithLockAsync(LockName, () => IndexBlockAsync(cancel)); blocks++)
         {
             cancel.ThrowIfCancellationRequested();
-            // a plan that was made for a small table would read all of the grown one
+            // a query plan that was made while the table was small would scan the whole table now that it has grown
             if (blocks >= 4 && int.IsPow2(blocks))
                 await database.UpdateStaleStatisticsAsync(cancel);
         }

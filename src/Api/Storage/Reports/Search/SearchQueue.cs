@@ -61,7 +61,10 @@ internal static class SearchQueue
             IndexedText.HasTitle(@case) || (!@case.Class.IsNeedToKnow() && CaseTexts.MayExistIn(@case, definition));
     }
 
-    /// <summary>The oldest <see cref="Block"/> of rows, by their ids. Null if the index was not begun with today's rules and key.</summary>
+    /// <summary>
+    /// The oldest <see cref="Block"/> of rows, by their ids. Null if the index was not started with the current rules
+    /// and key.
+    /// </summary>
     public static Task<OrderedDictionary<long, IndexKey>?> FirstAsync(
         IDatabase database,
         CancellationToken cancel = default
@@ -89,8 +92,8 @@ internal static class SearchQueue
     public static IEnumerable<Call> Removing(IEnumerable<long> ids) => Remove.Calls(ids);
 
     /// <summary>
-    /// Empties the index, which is then built again. FTS5 is rewritten before, because it cannot delete from a damaged index,
-    /// and after, because it keeps the terms of deleted rows.
+    /// Empties the index, which is then built again. FTS5 is rebuilt before the deletion, because it cannot delete from
+    /// a damaged index, and again after it, because it keeps the terms of deleted rows.
     /// </summary>
     public static Call[] Clearing(IDatabase database) =>
         database is SqliteStore ? [RewriteTerms, .. DeletingAll, RewriteTerms] : DeletingAll;

@@ -36,7 +36,7 @@ internal sealed class AccountRow
     /// <summary>The JSON of <see cref="Access.Unconfirmed"/>. Null if restricted content is not locked.</summary>
     public string? Unconfirmed { get; init; }
 
-    /// <summary>Place in the list of demo accounts.</summary>
+    /// <summary>Position in the list of demo accounts.</summary>
     public int Place { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<AccountRow>
@@ -66,7 +66,7 @@ internal sealed class SettingRow
     }
 }
 
-/// <summary>A recurring job. Quartz only ticks; this row stores when the job is due next.</summary>
+/// <summary>A recurring job. Quartz only provides the timer. This row stores when the job is due next.</summary>
 internal sealed class ScheduleRow
 {
     public required string Name { get; init; }

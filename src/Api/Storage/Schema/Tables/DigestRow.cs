@@ -42,14 +42,16 @@ internal sealed class DigestOffRow
     }
 }
 
-/// <summary>A task that has come to a person, or has left them, and of which they have not been told.</summary>
+/// <summary>A task that was assigned to a person or taken from them. The person has not been notified yet.</summary>
 internal sealed class MovedWorkRow
 {
     public PersonId Person { get; init; }
     public CaseId CaseId { get; init; }
     public int Item { get; init; }
 
-    /// <summary>Whether the person had the task before it first moved. A task that has moved back is no news.</summary>
+    /// <summary>
+    /// Whether the person had the task before it first moved. A task that has moved back needs no notification.
+    /// </summary>
     public bool Had { get; init; }
 
     /// <summary>The case's entry that moved it last.</summary>

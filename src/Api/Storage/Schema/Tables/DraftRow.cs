@@ -16,7 +16,7 @@ internal sealed class DraftRow
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
 
-    /// <summary>The former holder of the post who left the draft. Their own row is the one that successors get.</summary>
+    /// <summary>The former holder of the post who left the draft. Successors get a copy of that holder's row.</summary>
     public PersonId? LeftBy { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<DraftRow>

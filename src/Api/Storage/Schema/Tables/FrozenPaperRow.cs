@@ -14,7 +14,7 @@ internal sealed class FrozenPaperRow
     public int Listed { get; init; }
     public Instant At { get; init; }
 
-    /// <summary>It says nothing of restricted steps.</summary>
+    /// <summary>True if the paper contains nothing from restricted steps.</summary>
     public bool IsOpen { get; init; }
 
     /// <summary>Packed JSON.</summary>

@@ -15,7 +15,7 @@ internal sealed class ImportRow
     public required string FileName { get; init; }
     public required string Sha256 { get; init; }
 
-    /// <summary>The staged file; null when it has gone.</summary>
+    /// <summary>The staged file; null after it was removed.</summary>
     public string? File { get; init; }
     public PersonId ImportedBy { get; init; }
     public required string ImportedByName { get; init; }

@@ -62,7 +62,7 @@ internal sealed class IdempotencyRow
     /// <summary>Hash of person, route and key.</summary>
     public required byte[] Request { get; init; }
 
-    /// <summary>Hash of what was asked.</summary>
+    /// <summary>Hash of the request's content.</summary>
     public required byte[] Body { get; init; }
     public CaseId CaseId { get; init; }
     public int Entry { get; init; }

@@ -54,7 +54,7 @@ public sealed record PaperRow
     /// <summary>The scan of the signed paper. Never replaced.</summary>
     public string? File { get; init; }
 
-    /// <summary>Its words, folded.</summary>
+    /// <summary>Its text for searches, without accents and capitals.</summary>
     public string? Search { get; init; }
 
     /// <summary>The last audit log entry about the paper. It is used to detect a concurrent change.</summary>
@@ -88,7 +88,7 @@ public sealed record PaperRow
     }
 }
 
-/// <summary>What is known of a book beside its numbers.</summary>
+/// <summary>The data of a book, apart from its papers.</summary>
 internal sealed class PaperBookRow
 {
     public OrganisationId Issuer { get; init; }

@@ -29,7 +29,10 @@ internal sealed class PersonRow
     public KnownPart JoinKnown { get; init; }
     public DateOnly? ProbationEnd { get; init; }
 
-    /// <summary>Nearly everybody is a member. The empty text keeps SQLite from reading them all by the index of states.</summary>
+    /// <summary>
+    /// Appending "" stops SQLite from using the index of states. That index does not help, because nearly everybody is
+    /// a member.
+    /// </summary>
     public static Expression<Func<PersonRow, bool>> IsMember =>
         row => row.State + "" == MemberStates.Official || row.State + "" == MemberStates.Probationary;
 

@@ -14,7 +14,7 @@ internal sealed class PositionRow
     public DateOnly ValidFrom { get; init; }
     public DateOnly? ValidTo { get; init; }
 
-    /// <summary>The holder works on paper alone: the work of the post goes to others.</summary>
+    /// <summary>The holder works only on paper, so the tasks of the post go to others.</summary>
     public bool OnPaper { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<PositionRow>

@@ -15,7 +15,7 @@ internal sealed class RecordImportRow
     public Instant ImportedAt { get; init; }
     public int Records { get; init; }
 
-    /// <summary>How many of its records were taken back; null: it was not undone.</summary>
+    /// <summary>How many of its records were undone; null: it was not undone.</summary>
     public int? Undone { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<RecordImportRow>

@@ -16,7 +16,7 @@ internal sealed class RegulationRow
     public string? ReplacesNumber { get; init; }
     public DateOnly? ReplacesDate { get; init; }
 
-    /// <summary>reading, ready or unreadable.</summary>
+    /// <summary>reading, ready, checked, unreadable or secret.</summary>
     public required string State { get; init; }
     public int PagesRead { get; init; }
     public int? Pages { get; init; }

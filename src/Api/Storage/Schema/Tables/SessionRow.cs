@@ -28,13 +28,13 @@ internal sealed class SessionRow
     /// <summary>The owner has marked the device as their own, so the session lasts longer.</summary>
     public bool OwnDevice { get; init; }
 
-    /// <summary>The user has shown a second factor in this session.</summary>
+    /// <summary>The user has verified a second factor in this session.</summary>
     public bool SecondFactor { get; init; }
 
     /// <summary>The id of the passkey that was used or added in this session.</summary>
     public string? Passkey { get; init; }
 
-    /// <summary>The identity provider wants it back when the user signs out. It is too long for a cookie.</summary>
+    /// <summary>The identity provider needs this token when the user signs out. It is too long for a cookie.</summary>
     public string? IdToken { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<SessionRow>

@@ -6,7 +6,10 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A PDF of an issued paper: the one that is handed out for signing, or a signed one. Only a file that waits for its signer is ever removed.</summary>
 internal sealed class SignedFileRow
 {
-    /// <summary>The keyed hash of the paper's issuer, number and text. All cases of a list share it. A file that waits has the key of its work.</summary>
+    /// <summary>
+    /// The keyed hash of the paper's issuer, number and text. All cases of a list share it. A file that waits for its
+    /// signer has the key of its task instead.
+    /// </summary>
     public required string Paper { get; init; }
 
     /// <summary>The SHA-256 of a signed file, or "original".</summary>

@@ -3,7 +3,9 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A question that waits for its answer, or whose answer the asker has not read. The words are stored in the case.</summary>
+/// <summary>
+/// A question that waits for its answer, or whose answer the asker has not read. Its text is stored in the case.
+/// </summary>
 internal sealed class WaitingQuestionRow
 {
     public CaseId CaseId { get; init; }

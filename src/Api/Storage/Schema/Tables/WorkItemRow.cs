@@ -47,8 +47,8 @@ internal sealed record WorkItemRow
 }
 
 /// <summary>
-/// A person who may do a task, and the box of the inbox that shows it. Past rows stay, because they form the circle of a confidential
-/// step.
+/// A person who may do a task, and the box of the inbox that shows it. Past rows stay, because they say who has access
+/// to a confidential step.
 /// </summary>
 internal sealed record WorkItemAssigneeRow
 {

@@ -75,7 +75,7 @@ public abstract class FieldKind
         };
 }
 
-/// <summary>Leads from a type of field to what it does.</summary>
+/// <summary>Gets the <see cref="FieldKind"/> of a field type.</summary>
 public static class FieldTypeExtensions
 {
     extension(FieldType type)
@@ -85,7 +85,9 @@ public static class FieldTypeExtensions
     }
 }
 
-/// <summary>The words that a field's value needs from its reader's surroundings, in the reader's language.</summary>
+/// <summary>
+/// Supplies the names and formats that are needed to print a field's value, in the reader's language.
+/// </summary>
 public interface IFieldNames
 {
     bool English { get; }

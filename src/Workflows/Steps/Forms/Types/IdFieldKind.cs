@@ -4,7 +4,7 @@ namespace Procedures.Steps;
 
 /// <summary>A field that stores the id of a member or an organisation.</summary>
 /// <param name="defaultSource">the source of options for a field that names none</param>
-/// <param name="invalidIdError">the error for a value that is no id</param>
+/// <param name="invalidIdError">the error for a value that is not an id</param>
 internal abstract class IdFieldKind(string defaultSource, Text invalidIdError) : FieldKind
 {
     internal static JsonValue? FirstId(ImmutableArray<FieldOption> options) =>

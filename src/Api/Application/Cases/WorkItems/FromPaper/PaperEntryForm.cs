@@ -49,7 +49,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     {
         var errors = new OrderedDictionary<string, ImmutableArray<Text>>();
         var coveredPapers = plan.Papers.Select(line => OfDossier + line.Code).ToHashSet();
-        // a step that is wrong may have hidden the later ones
+        // a refused step may hide the later steps, so the path is checked only when no step is refused
         if (plan.Steps.All(step => step.Refusal is null) && DoneSteps.All(step => step.Item.Step != request.Until))
             errors["until"] = [NotOnPath];
         foreach (var step in plan.Steps)
@@ -65,7 +65,8 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
             {
                 if (!path.StartsWith(OfDossier, StringComparison.Ordinal))
                     errors[$"{ofStep}.{path}"] = sentences;
-                // the confirmation of this form's papers cannot replace one that an earlier step needed
+                // the checkbox confirms only the papers that this form lists, so any other missing paper is an error of
+                // the step
                 else if (coveredPapers.Add(path))
                     errors[ofStep] = [.. errors.GetValueOrDefault(ofStep, []), .. sentences];
             }
@@ -75,7 +76,10 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         return errors;
     }
 
-    /// <summary>The plan suggests the first person and the first outcome. Where there is a choice, a suggestion is no answer.</summary>
+    /// <summary>
+    /// The plan suggests the first person and the first outcome. If there are several, the officer must still choose
+    /// one.
+    /// </summary>
     private IEnumerable<(string Field, Text Sentence)> Unanswered(PaperStep step)
     {
         if (step.Command is null)
@@ -195,6 +199,8 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
             )
         select line;
 
-    /// <summary>The code of a paper has letters that the path of a field cannot have.</summary>
+    /// <summary>
+    /// Uses the paper's position, because its code has characters that are not allowed in a field path.
+    /// </summary>
     private string FieldOf(DossierLine line) => $"scan{definition.Dossier.IndexOf(line)}";
 }

@@ -25,7 +25,7 @@ public sealed record PaperStepView(
     IReadOnlyList<string> Warnings
 );
 
-/// <summary>An entry from paper, as far as it is typed.</summary>
+/// <summary>An entry from paper, with the values that have been typed so far.</summary>
 /// <param name="Steps">the steps up to <c>until</c>; without it, all that may be entered</param>
 /// <param name="Papers">the fields for the papers of these steps</param>
 /// <param name="Errors">why it cannot be recorded yet, by path, such as <c>steps.cv.cvDate</c></param>

@@ -38,7 +38,7 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
             var listedCases = list.Select(row => ListedCase.From(row.Step.Case, row.Paper));
             var listed = ListedCases.Sort(listedCases, first.Paper.Date, context);
             var paper = await previews.PrintAsync(first.Step, first.Paper, context, listed);
-            // a row that is still wrong lacks its computed values, and nobody should type those
+            // a row with errors has no computed values yet, and the user must not be asked to type them
             previewed.Add(list.Any(row => row.Step.IsSketch) ? paper with { Blanks = [] } : paper);
         }
         foreach (var row in papers.Where(row => !row.Paper.Definition.List))

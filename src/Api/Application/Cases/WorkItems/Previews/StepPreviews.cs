@@ -97,7 +97,7 @@ public sealed class StepPreviews(
     }
 
     /// <summary>
-    /// Tries the rows of a sheet, each after those above it, and skips those that are no longer open. The sheet counts its quota over
+    /// Dry-runs the rows of a sheet in order, and skips rows that are no longer open. The sheet counts its quota over
     /// all rows, so that is not checked here.
     /// </summary>
     internal async Task<List<(WorkItemKey Key, PreviewedStep Step)>> TryRowsAsync(
@@ -203,7 +203,9 @@ public sealed class StepPreviews(
         return request with { Passages = passages };
     }
 
-    /// <summary>Refuses words for a passage that the step's papers do not have, because they would never be printed.</summary>
+    /// <summary>
+    /// Refuses text for a passage that the step's papers do not have, because it would never be printed.
+    /// </summary>
     public async Task<Refusal?> RefuseUnknownPassagesAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
     {
         if (

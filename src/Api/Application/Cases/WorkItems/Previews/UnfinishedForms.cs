@@ -29,7 +29,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         var chosen = step.Outcome(request.Outcome ?? "")?.Id;
         var finishesPart = chosen is null && partsLeft.Count > 1;
         var outcome = finishesPart ? partsLeft[0].Id : chosen ?? step.Outcomes.FirstOrDefault()?.Id;
-        // without these two, a higher level's paper would get the letterhead of the case's own cell
+        // without the seat and the assignee, a higher level's paper would get the letterhead of the case's own cell
         var seat = WaitingVote.SeatWhenOpened(open.Item, step) ?? await VotingBodyAsync(open, step);
         var directAssignee = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
         return new(

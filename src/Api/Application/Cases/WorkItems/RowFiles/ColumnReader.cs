@@ -69,7 +69,9 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
         return new([.. parts.Select(part => JsonValue.Create(ReadChoice(part)))]);
     }
 
-    /// <summary>The question mark keeps an unknown "12" from being taken for the member or row of that number.</summary>
+    /// <summary>
+    /// An unknown "12" gets a question mark, so that the form does not read it as the id of a member or row.
+    /// </summary>
     private string ReadChoice(string text) => Find(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
 
     /// <summary>Finds an option by its label. Accents and case matter only between options that differ in nothing else.</summary>

@@ -34,7 +34,7 @@ public sealed record LastRowFile(JsonArray? Before, IReadOnlyList<string> Unused
         return new(before, Array.ConvertAll(unused, title => title.ToString()));
     }
 
-    /// <summary>Writes into the imported rows what they replace.</summary>
+    /// <summary>Stores the previous rows and the unused columns inside the first imported row.</summary>
     public static void Remember(ImportedRows imported, JsonArray before)
     {
         var former = before.DeepClone().AsArray();

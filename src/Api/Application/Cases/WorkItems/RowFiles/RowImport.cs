@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.WorkItems.RowFiles;
 
-/// <summary>The rows of a repeat after a file was read into them.</summary>
+/// <summary>The rows of a repeat field after a file was read into them.</summary>
 /// <param name="Read">how many rows the file had</param>
 /// <param name="Missing">the ids of the columns that it did not have</param>
 public sealed record ImportedRows(JsonArray Rows, int Read, IReadOnlyList<string> Missing)
@@ -63,7 +63,7 @@ public static class RowImport
                 return Unusable(nameMismatch);
         }
 
-        // a signature below the list has a name and no value
+        // skip rows without values, such as a signature below the list, which has only a name
         fileRows = [.. fileRows.Where(row => row.Any(cell => cell.Key != FileRow))];
         var error = repeat.KeyColumn is { } key ? FillIn(rows, fileRows, key) : Append(rows, fileRows);
         if (error is not null)

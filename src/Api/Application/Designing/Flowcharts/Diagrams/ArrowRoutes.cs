@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 /// </summary>
 internal sealed class ArrowRoutes
 {
-    /// <summary>The least gap between two columns.</summary>
+    /// <summary>The minimum gap between two columns.</summary>
     public const int LeastGutter = 21;
 
     /// <summary>Arrows leave and arrive this far below the top of a card.</summary>

@@ -57,7 +57,7 @@ public sealed record DiagramCard(string Id, string Number, FlowchartNote Note, B
     /// <summary>The first line of the name begins after the icon.</summary>
     public const int IconIndent = 16;
 
-    /// <summary>Null where nobody works, because the step only controls the flow.</summary>
+    /// <summary>Null if the step only controls the flow, so that nobody acts in it.</summary>
     public required string? Actor { get; init; }
     public required bool IsEnd { get; init; }
 

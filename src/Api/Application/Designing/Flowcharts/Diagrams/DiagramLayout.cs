@@ -90,7 +90,7 @@ internal sealed class DiagramLayout
         return y;
     }
 
-    /// <summary>The name of the outcome lies on its arrow, just before the side path.</summary>
+    /// <summary>The name of the outcome is shown on its arrow, just before the side path.</summary>
     private DiagramChip LabelOn(GridLink link)
     {
         var chip = stepChips.On(link);

@@ -14,7 +14,10 @@ internal sealed class PathStep
     /// <summary>The step of the main path under which it is folded away. A step of the main path has none.</summary>
     public required string? Owner { get; init; }
 
-    /// <summary>The case comes here only after a later outcome of somebody's step. Both sides of a branch or a fork are ordinary.</summary>
+    /// <summary>
+    /// The step is on a side path that starts at an alternative outcome of a step. The paths of a branch or a fork are
+    /// not exceptions.
+    /// </summary>
     public required bool IsException { get; init; }
 
     public required string? FirstPort { get; init; }

@@ -35,7 +35,7 @@ internal sealed class PathTree
         Steps = Roots.SelectMany(PathStep.AllOn).ToDictionary(step => step.Id);
     }
 
-    /// <summary>The main path, and then those to which no line leads.</summary>
+    /// <summary>The main path, and then the paths that no line leads to.</summary>
     public IReadOnlyList<PathStep[]> Roots { get; }
     public IReadOnlyDictionary<string, PathStep> Steps { get; }
 

@@ -13,7 +13,7 @@ internal static class StepCards
     /// <summary>How far a slanted side leans in.</summary>
     private const int Slant = 8;
 
-    /// <param name="place">where the card stands, with its least height</param>
+    /// <param name="place">the position of the card, with its minimum height</param>
     public static DiagramCard Build(
         Definition definition,
         PathStep step,
@@ -59,7 +59,10 @@ internal static class StepCards
         };
     }
 
-    /// <summary>Names the outcome of the straight arrow after a question, or if it is not the step's first.</summary>
+    /// <summary>
+    /// Names the outcome of the straight arrow if the step is a decision or a switch, or if it is not the step's first
+    /// outcome.
+    /// </summary>
     private static string Answer(Definition definition, PathStep step, ViewContext context)
     {
         if (step.Straight is not { } straight || step.Node is FlowFork)

@@ -62,7 +62,8 @@ internal sealed class StepGrid
     private IEnumerable<GridLink> LinksFrom(GridCell cell)
     {
         var step = cell.Step;
-        // the arrow out of a card's side is read as its usual outcome, so a later outcome does not take it
+        // readers take the arrow from a card's side for the usual outcome, so only a jump from the first port gets this
+        // arrow
         var usual = step.Jumps.FirstOrDefault(exit => exit.Port == step.FirstPort);
         GridLink?[] links =
         [

@@ -1,7 +1,8 @@
 namespace Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 
 /// <summary>
-/// Breaks text into lines. The host cannot measure the reader's font, so it takes letters to be a little wider than in Arial.
+/// Breaks text into lines. The host cannot measure the reader's font, so it assumes that letters are a little wider
+/// than in Arial.
 /// </summary>
 internal sealed class TextMetrics(double size)
 {

@@ -76,7 +76,7 @@ internal static partial class BlankLabels
     [GeneratedRegex(@"[.;](\s|$)|…{2,}|\.{4,}", RegexOptions.ExplicitCapture)]
     private static partial Regex SentenceEnd();
 
-    /// <summary>Also a tag that was cut at either end.</summary>
+    /// <summary>Matches an HTML tag, including one that was cut off at the start or end of the text.</summary>
     [GeneratedRegex("<[^<>]*>|^[^<>]*>|<[^<>]*$")]
     private static partial Regex Tag();
 

@@ -98,7 +98,7 @@ internal static partial class BlankMarks
         }
     }
 
-    /// <summary>Finds the elements with the class "pen".</summary>
+    /// <summary>Finds the elements with the class "pen", which marks places that are filled in by hand.</summary>
     private static IEnumerable<(int Start, int End)> HandwrittenRanges(string printed)
     {
         foreach (Match pen in PenTag().Matches(printed))

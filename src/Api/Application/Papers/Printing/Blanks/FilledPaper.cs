@@ -42,7 +42,7 @@ internal sealed class FilledPaper
 
     public ImmutableArray<PaperSegment> Segments => [.. segments];
 
-    /// <summary>In the order of the paper. Those that were filled or left blank are among them.</summary>
+    /// <summary>All blanks in the order of the paper, including those that were filled or left blank.</summary>
     public ImmutableArray<PaperBlank> Blanks => [.. blanks.Values];
 
     private IEnumerable<MarkedPlace> PlacesBetween(int start, int end) =>
@@ -148,7 +148,10 @@ internal sealed class FilledPaper
         return isOfOwnStep ? $"step{place.Name[paper.Step.Length..]}" : place.Name;
     }
 
-    /// <summary>Tells rows apart. A list still grows and changes its order, so one text goes into all of its rows.</summary>
+    /// <summary>
+    /// Returns the suffix that gives a row's blank its own id. The rows of a list share one text instead, because the
+    /// list can still grow and change its order.
+    /// </summary>
     private string SuffixOf(MarkedPlace place, string name)
     {
         if (place.Name.StartsWith("row.", StringComparison.Ordinal))

@@ -58,7 +58,10 @@ internal static class TypedTexts
         }
     }
 
-    /// <summary>Dotted lines of a template, rows and the head belong to one paper only.</summary>
+    /// <summary>
+    /// Whether the case's later papers can reuse a typed value. The blanks of dotted lines, of rows and of the
+    /// letterhead belong to one paper only.
+    /// </summary>
     private static bool IsValueOfCase(string id) =>
         BlankIds.IsOfBlank(id)
         && !id[BlankIds.Prefix.Length..].AsSpan().ContainsAny(':', '#')

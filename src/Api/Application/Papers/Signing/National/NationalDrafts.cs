@@ -63,7 +63,8 @@ public sealed class NationalDrafts(
         return new(request, submitted.FindAll(item => item.Request == latest));
     }
 
-    /// <param name="given">null: the paper has no number yet. A case of a list that is not ready is then left out</param>
+    /// <param name="given">the number and date from the national system; null: the paper has no number yet. A case of a
+    /// list that is not ready is then left out</param>
     internal async Task<Result<NationalDraft>> TryAsync(
         Viewer viewer,
         WaitingDocument document,
@@ -90,7 +91,7 @@ public sealed class NationalDrafts(
         return new NationalDraft(document, cases, await drafts.PrintBlankAsync(viewer, cases));
     }
 
-    /// <summary>Changes with every word that the paper says about this case.</summary>
+    /// <summary>Returns a hash that changes with any word that the paper says about this case.</summary>
     internal async Task<string> DigestAsync(Viewer viewer, ReadyDocument ready) =>
         digests.Compute("national", await drafts.PrintBlankAsync(viewer, [ready]));
 

@@ -22,7 +22,7 @@ public sealed class NationalQueries(
         "This paper is signed and numbered in the national system. Its draft has no number and no date."
     );
 
-    /// <summary>Null: the viewer holds no such work, or its paper is issued here.</summary>
+    /// <summary>Null: no such task is assigned to the viewer, or its paper is issued here.</summary>
     public async Task<NationalPaperView?> ReadAsync(Viewer viewer, string item, Language language)
     {
         if (await waiting.PickAsync(viewer, [item]) is not ([var document], null))
@@ -95,7 +95,8 @@ public sealed class NationalQueries(
     }
 
     /// <summary>
-    /// Only a complete form shows who issues. Until then the viewer's own organisation is the likely issuer. Null: the paper would stay here.
+    /// Returns the step's paper if it will probably be issued in the national system, and null otherwise. Only a
+    /// complete form shows the issuer. Until then we assume the viewer's own organisation.
     /// </summary>
     private async Task<IssuedDocument?> LikelyNationalAsync(Viewer viewer, WorkItemKey key)
     {

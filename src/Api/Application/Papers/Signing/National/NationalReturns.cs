@@ -45,7 +45,7 @@ public sealed class NationalReturns(
         "Enter the date of the paper."
     );
 
-    /// <param name="upload">null: the file that came back before is meant</param>
+    /// <param name="upload">null: use the file that was uploaded before</param>
     /// <returns>null if the paper is issued, or waits for its signer. A refused file is not kept</returns>
     public async Task<Refusal?> ReceiveSignedAsync(
         Viewer viewer,

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Papers.Signing;
 namespace Procedures.Api.Application.Papers.Signing.National;
 
 /// <summary>A paper on its way through the national system, as its clerk sees it.</summary>
-/// <param name="Id">of its task</param>
+/// <param name="Id">the id of its task</param>
 /// <param name="State">not-submitted, handed-out, waiting (for the signer's answer to a differing file), approved or returned</param>
 public sealed record NationalPaperView(
     string Id,

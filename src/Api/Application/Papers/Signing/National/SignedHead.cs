@@ -5,10 +5,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Signing.National;
 
-/// <summary>Reads the number and the day in the head of a signed PDF. Either may be a picture, and is then unknown.</summary>
+/// <summary>
+/// Reads the number and the day in the letterhead of a signed PDF. Either may be a picture, and is then unknown.
+/// </summary>
 internal sealed partial class SignedHead
 {
-    /// <summary>The other system may add words to the head, and a letter has its subject there.</summary>
+    /// <summary>The national system may add words to the letterhead, and a letter has its subject there.</summary>
     private const int MaxAddedWords = 40;
 
     /// <summary>Stands for a word under a picture, which may show something else.</summary>
@@ -25,7 +27,10 @@ internal sealed partial class SignedHead
         signed = Joined(firstWords.Select(word => word.IsCovered ? Covered : word.Text));
     }
 
-    /// <summary>Without its series: "12" or "12a". A number of another series is that of a cited paper.</summary>
+    /// <summary>
+    /// The number without its series: "12" or "12a". A number of another series belongs to a cited paper, and is
+    /// ignored.
+    /// </summary>
     public string? Number
     {
         get

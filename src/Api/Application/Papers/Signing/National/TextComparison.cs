@@ -24,7 +24,7 @@ internal sealed partial class TextComparison
         tableHeads = [.. read.TableHeads.Select(Normalise).Where(head => head.Length > 0)];
     }
 
-    /// <summary>Empty: the texts are equal.</summary>
+    /// <summary>Returns the passages that differ. Empty if the texts are equal.</summary>
     public ChangedPassage[] With(IEnumerable<PdfWord> file)
     {
         var signed = file.Where(word => IsWord(word.Text)).Take(2 * draft.Length + MaxExtraWords).ToArray();
@@ -43,7 +43,9 @@ internal sealed partial class TextComparison
     private IList<DiffBlock> BlocksOf(PdfWord[] signed) =>
         WordDiff.Blocks(draft.Select(word => Normalise(word.Text)), signed.Select(word => Normalise(word.Text)));
 
-    /// <summary>The places of words that equal our text, but that a reader cannot see because a picture lies on them.</summary>
+    /// <summary>
+    /// The indexes of words that equal our text, but that a reader cannot see because a picture covers them.
+    /// </summary>
     private HashSet<int> CoveredText(PdfWord[] signed, IList<DiffBlock> blocks)
     {
         var removed = blocks.SelectMany(block => Enumerable.Range(block.DeleteStartA, block.DeleteCountA));
@@ -68,15 +70,17 @@ internal sealed partial class TextComparison
         if (isOnlyLayout || block.DeleteStartA == draft.Length)
             return false;
 
-        // words that are added at the end of the text stand before the recipients, and count
+        // words that are added at the end of the text come before the recipients, and count as a change
         var followsText = block.DeleteStartA > 0 && draft[block.DeleteStartA - 1].Part != PaperPart.Frame;
         return removed.Any(word => word.Part != PaperPart.Frame) || (followsText && theirs.Length > 0);
     }
 
-    /// <summary>The short rule under a paper's subject is typed as dashes.</summary>
+    /// <summary>The short line under a paper's subject is typed as dashes, and is not a word.</summary>
     private static bool IsWord(string text) => Normalise(text).Length > 0 && !DashedLine().IsMatch(text);
 
-    /// <summary>One spelling for what reads the same. Styles print some lines in capitals, and "uỷ" is "ủy".</summary>
+    /// <summary>
+    /// Gives texts that read the same one spelling. Styles print some lines in capitals, and "uỷ" is "ủy".
+    /// </summary>
     private static string Normalise(string text)
     {
         var letters = InvisibleCharacters()

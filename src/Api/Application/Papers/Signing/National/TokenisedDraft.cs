@@ -6,12 +6,14 @@ namespace Procedures.Api.Application.Papers.Signing.National;
 
 internal enum PaperPart
 {
-    /// <summary>The letterhead and the recipients. The other system fills them in, so they are not compared.</summary>
+    /// <summary>
+    /// The letterhead and the recipients. The national system fills them in, so they are not compared.
+    /// </summary>
     Frame,
 
     Text,
 
-    /// <summary>The signer's post and name. A signature or a seal may lie on them.</summary>
+    /// <summary>The signer's post and name. A signature or a seal may cover them.</summary>
     Signature,
 }
 

@@ -24,7 +24,9 @@ public sealed record CellBasicsView(
     IReadOnlyList<OrganisationReference> Units
 );
 
-/// <summary>Enters what the first month needs of each cell, its meeting day and its term, as earlier records.</summary>
+/// <summary>
+/// Enters each cell's meeting day and term as earlier records. An office needs both in its first month.
+/// </summary>
 [Singleton]
 public sealed class CellBasics(EarlierRecords records, ReferenceDataCache referenceData, ViewContexts views)
 {

@@ -20,7 +20,9 @@ public sealed record EarlierFilePreview(List<EarlierRow> Rows, string[] Changes,
     /// <summary>The file's columns that are not read.</summary>
     public IReadOnlyList<string> Unused { get; init; } = [];
 
-    /// <summary>Is sent back with the rows, so that saving replaces only what the preview has shown.</summary>
+    /// <summary>
+    /// The client sends it back with the rows, so that saving replaces only what the preview has shown.
+    /// </summary>
     public string Fingerprint { get; init; } = "";
 }
 

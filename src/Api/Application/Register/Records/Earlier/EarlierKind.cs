@@ -19,7 +19,10 @@ public sealed record EarlierKind(
     ImmutableArray<string> Keys
 )
 {
-    /// <summary>These two fields are the days on which the record counts. They are not stored among its values.</summary>
+    /// <summary>
+    /// This field and the next are the first and last day on which the record applies. They are not stored among its
+    /// values.
+    /// </summary>
     internal const string From = "from";
     internal const string To = "to";
 

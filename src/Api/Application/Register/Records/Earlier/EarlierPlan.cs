@@ -78,14 +78,16 @@ internal sealed class EarlierPlan(
         );
     }
 
-    /// <summary>Differs when the same rows would replace other records.</summary>
+    /// <summary>
+    /// A hash of the records that the plan replaces. It changes if the same rows would now replace other records.
+    /// </summary>
     public string Fingerprint()
     {
         var replaced = Changes.Select(change => $"{change.Subject.Person}/{change.Subject.Place}/{change.Former?.Id}");
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(' ', replaced))));
     }
 
-    /// <summary>Null if the viewer may not enter records about it.</summary>
+    /// <summary>Null if the viewer may not enter records about this member or organisation.</summary>
     public EarlierSubject? Subject(int id) => subjects.GetValueOrDefault(id);
 
     public IEnumerable<StoredRecord> RecordsOf(int subject) => stored[subject];
@@ -110,7 +112,10 @@ internal sealed class EarlierPlan(
         }
     }
 
-    /// <summary>Takes back a record of a file. One that was changed since, or is now out of the viewer's reach, stays.</summary>
+    /// <summary>
+    /// Undoes a record that a file has imported. The record stays if it was changed since, or if the viewer may no
+    /// longer edit its subject.
+    /// </summary>
     public void TakeBack(ImportedRecord imported)
     {
         var current = stored[imported.Subject].FirstOrDefault(existing => existing.Record.Id == imported.Id)?.Record;
@@ -148,7 +153,7 @@ internal sealed class EarlierPlan(
         return null;
     }
 
-    /// <summary>A record that is gone already is no error.</summary>
+    /// <summary>Plans the removal of a record. It is not an error if the record was already removed.</summary>
     public Refusal? Remove(int subjectId, long id)
     {
         if (Subject(subjectId) is not { } subject)

@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Register.Records.Earlier;
 /// <param name="IsOfCase">a case wrote it, so it cannot be changed here</param>
 public sealed record EarlierRecordView(long Id, string Words, bool IsOfCase);
 
-/// <param name="Name">of the member or the organisation</param>
+/// <param name="Name">the name of the member or the organisation</param>
 public sealed record EarlierRecordsView(string Name, IReadOnlyList<EarlierRecordView> Items);
 
 /// <summary>Lists, enters and removes earlier records. One commit stores the records and their entries in the audit log.</summary>

@@ -4,7 +4,7 @@ using Field = Procedures.Steps.Field;
 
 namespace Procedures.Api.Application.Register.Records.Earlier;
 
-/// <summary>Turns what old lists write into what a form expects.</summary>
+/// <summary>Converts the values in an office's old lists to the values that a form expects.</summary>
 internal static class EarlierValues
 {
     /// <summary>"30 năm" becomes "30", and the name of an option becomes its id. Other text stays as it is.</summary>

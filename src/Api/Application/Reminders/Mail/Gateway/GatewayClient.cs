@@ -28,7 +28,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks ad
 
     public void Dispose() => http.Dispose();
 
-    /// <summary>The same on every try, so that the gateway recognises a repetition.</summary>
+    /// <summary>The id is the same on every attempt, so that the gateway recognises a duplicate.</summary>
     internal static string IdOf(OutboxMail message)
     {
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}/{message.QueuedAt.Milliseconds}"));

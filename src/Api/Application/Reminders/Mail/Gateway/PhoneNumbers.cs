@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Reminders.Mail.Gateway;
 /// <summary>Reads mobile numbers as people type them.</summary>
 internal static partial class PhoneNumbers
 {
-    /// <summary>A Vietnamese mobile number as "+84…". Null when it is none.</summary>
+    /// <summary>Returns the number as "+84…", or null if it is not a Vietnamese mobile number.</summary>
     public static string? Read(string typed) =>
         Mobile().Match(Separators().Replace(typed, "")) is { Success: true } match
             ? $"+84{match.Groups[1].Value}"

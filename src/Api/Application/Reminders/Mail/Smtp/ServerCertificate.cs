@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Procedures.Api.Application.Reminders.Mail.Smtp;
 
-/// <summary>Whether a mail server is the one that the settings name.</summary>
+/// <summary>Checks by its certificate that a mail server is the one named in the settings.</summary>
 internal static class ServerCertificate
 {
     /// <param name="file">a PEM file with the customer's own authorities, which alone are trusted; null: trust those of this machine</param>

@@ -4,7 +4,10 @@ namespace Procedures.Api.Application.Reminders.Mail.Smtp;
 
 public enum SmtpSecurity
 {
-    /// <summary>Plain at first, TLS before anything else (port 587). A server that does not offer it is refused.</summary>
+    /// <summary>
+    /// Connects without encryption, and switches to TLS before anything else is sent (port 587). A server that does not
+    /// offer TLS is refused.
+    /// </summary>
     StartTls,
 
     /// <summary>TLS from the first octet (port 465).</summary>

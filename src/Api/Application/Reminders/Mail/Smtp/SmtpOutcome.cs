@@ -23,7 +23,7 @@ internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Cod
         fault switch
         {
             SmtpCommandException refused => From(stage, refused.StatusCode, refused.Message),
-            // the settings lack a sign-in that the server wants: no fault of this email
+            // the server requires authentication, but the settings have no credentials; this email is not the cause
             ServiceNotAuthenticatedException => new(
                 MailVerdict.Permanent,
                 MailStage.SignIn,

@@ -22,7 +22,7 @@ internal static partial class SmtpReplies
             "5.4.5" or "5.1.90" or "5.7.232" or "5.7.233" => true,
             // the sender is unknown or blocked, or the account may not send from that address
             "4.1.8" or "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60" or "5.7.705" or "5.7.708" => true,
-            // Microsoft 365 means the sender's own mailbox
+            // in Microsoft 365, these codes refer to the sender's mailbox
             "5.2.0" when code == 554 => true,
             "5.2.2" when code == 554 && stage == MailStage.Content => true,
             _ => AboutSender().IsMatch(text),

@@ -37,7 +37,8 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         ServerCertificateValidationCallback = ServerCertificate.TrustedBy(options.TrustedCertificate);
     }
 
-    /// <returns>Why the server cannot be reached, cannot be trusted or does not let us in; null when it does.</returns>
+    /// <returns>Null on success. Otherwise why the server is unreachable, is not trusted or refused the
+    /// sign-in.</returns>
     public async Task<SmtpOutcome?> OpenAsync(CancellationToken cancellation)
     {
         try
@@ -130,7 +131,9 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         await DisconnectAsync(quit: true, CancellationToken.None);
     }
 
-    /// <summary>Announces no size. Measuring it would write the email twice, and no server finds a reminder too large.</summary>
+    /// <summary>
+    /// Announces no size. Measuring it would serialize the email twice, and a reminder is never too large for a server.
+    /// </summary>
     protected override Task<long> GetSizeAsync(
         FormatOptions options,
         MimeMessage message,

@@ -24,7 +24,7 @@ public sealed record FormLineView(
     public bool MayType { get; init; }
     public bool MayTypeBefore { get; init; }
 
-    /// <summary>An average: it has a decimal.</summary>
+    /// <summary>The number is an average, with one decimal place.</summary>
     public bool IsMean { get; init; }
 }
 
@@ -39,7 +39,7 @@ public sealed record ReportingUnitView(OrganisationReference Unit, bool IsLocked
 /// <param name="LockBy">the last day on which it is to be locked</param>
 /// <param name="LockedAt">null: its numbers still follow the register</param>
 /// <param name="Below">the units that report to it; those that have not locked come first</param>
-/// <param name="Balance">the members of the period added up, in words</param>
+/// <param name="Balance">a sentence that reconciles the period's member counts</param>
 /// <param name="MayKeep">whether the viewer may lock the period and type numbers</param>
 public sealed record FormsView(
     OrganisationReference Unit,

@@ -4,7 +4,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.Reports.Figures.Forms;
 
 /// <summary>The heading of every form: who issues it, and to whom.</summary>
-/// <param name="Above">null: nobody is above</param>
+/// <param name="Above">the parent committee; null if there is none</param>
 /// <param name="Place">the place name in the date line</param>
 public sealed record FormHeading(string? Above, string Issuer, string Place);
 
@@ -117,7 +117,7 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColum
             WriteCell(Later, line.Later, style with { Format = "+#,##0;-#,##0" });
     }
 
-    /// <summary>The share is cut off and never rounded, like every share that is printed.</summary>
+    /// <summary>The share is truncated and never rounded, like every share that is printed.</summary>
     private void WriteShare(FormLineView line, CellStyle style)
     {
         var now = sheet.Address(Now);

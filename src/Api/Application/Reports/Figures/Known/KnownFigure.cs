@@ -16,7 +16,7 @@ public enum FigureSource
 
 /// <summary>
 /// A figure that the system can give for any unit, so that nobody has to be asked for it. Sanctions are not among them,
-/// because a cell's number would point at a person.
+/// because a cell's number could identify a person.
 /// </summary>
 /// <param name="Id">requests store it, so it must never change</param>
 public sealed record KnownFigure(string Id, Text Name, FigureSource Source = FigureSource.Forms)

@@ -26,7 +26,7 @@ public sealed class KnownFigureQueries(
 {
     private delegate FigureNumber Counter(KnownFigure figure, OrganisationId unit);
 
-    /// <summary>The figures that can be had for a period.</summary>
+    /// <summary>The figures that are available for a period.</summary>
     public ImmutableArray<KnownFigure> Catalogue(FigurePeriod period)
     {
         var current = referenceData.Current;
@@ -55,7 +55,10 @@ public sealed class KnownFigureQueries(
             : await OfAnyAsync(organisation, period, ids, units, context, cancel);
     }
 
-    /// <summary>The same without a check. The caller shows only the values of units that the viewer sees.</summary>
+    /// <summary>
+    /// Reads the figures without checking the viewer's access. The caller shows only the values of units that the
+    /// viewer sees.
+    /// </summary>
     internal async Task<KnownFiguresView> OfAnyAsync(
         OrganisationId organisation,
         FigurePeriod period,
@@ -168,7 +171,7 @@ public sealed class KnownFigureQueries(
             );
     }
 
-    /// <summary>Counts the monthly meetings that were held, out of those that the cells owed.</summary>
+    /// <summary>Counts the monthly meetings that were held, out of those that the cells had to hold.</summary>
     private async Task<Counter> MeetingsAsync(OrganisationId top, FigurePeriod period, ViewContext context)
     {
         var tree = context.Organisations;

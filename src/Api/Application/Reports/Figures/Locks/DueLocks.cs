@@ -7,7 +7,7 @@ using Procedures.Figures.Locks;
 
 namespace Procedures.Api.Application.Reports.Figures.Locks;
 
-/// <summary>Figures that somebody is to lock.</summary>
+/// <summary>A period's figures that the viewer still has to lock.</summary>
 /// <param name="Address">the page on which they are locked</param>
 /// <param name="Below">how many lower units have locked, and how many there are</param>
 public sealed record DueLockView(

@@ -45,16 +45,19 @@ internal sealed class LapsedDuties(
         ).Distinct();
     }
 
-    /// <summary>Counts the cases that lapsed after a date, automatically or in a closing.</summary>
+    /// <summary>Counts the cases that lapsed after a date, automatically or in a bulk closing.</summary>
     public int CountSince(OrganisationId unit, DateOnly day)
     {
         var automatic = Within(unit).Count(lapse => lapse.On > day && !lapse.IsClosedInBulk);
-        // The last brief was written in the morning, so a closing of its day came after it.
+        // The last brief was written in the morning, so a bulk closing on that same day came after it.
         var inBulk = bulkByPath[current.Directory.PathAt(unit, today)].Count(lapse => lapse.On >= day);
         return automatic + inBulk;
     }
 
-    /// <summary>The latest lapsed period of each duty, unless it ended before a day. Regular meetings have their own news.</summary>
+    /// <summary>
+    /// The latest lapsed period of each duty, unless it ended before <paramref name="endedFrom"/>. Regular meetings
+    /// have their own news.
+    /// </summary>
     public IEnumerable<LapsedDuty> Latest(OrganisationId unit, DateOnly endedFrom)
     {
         foreach (var duty in Within(unit).GroupBy(lapse => lapse.Procedure))

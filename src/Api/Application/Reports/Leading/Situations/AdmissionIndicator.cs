@@ -4,7 +4,9 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
-/// <summary>Admissions against the plan up to today. In the first weeks of a year: how the last one ended.</summary>
+/// <summary>
+/// Compares admissions with the plan up to today. In the first weeks of a year, it shows last year's result instead.
+/// </summary>
 internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indicator(top)
 {
     public override Text NameInSentence => new("kết nạp", "admissions");
@@ -135,7 +137,9 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         );
     }
 
-    /// <summary>Without this, a unit that missed its target would look well as soon as it sets none.</summary>
+    /// <summary>
+    /// Without this, a unit that missed its target would appear to have no problem as soon as it stops setting one.
+    /// </summary>
     private UnitProblem? OfMissingTarget()
     {
         var lastYear = Top.Metrics.AdmittedLastYear(Top.Unit).Number;

@@ -6,7 +6,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
 /// <summary>A running campaign. A unit is judged by its cases that are behind a milestone, not by those that are not due yet.</summary>
-/// <param name="below">by unit directly below</param>
+/// <param name="below">the counts of each unit directly below</param>
 internal sealed class CampaignIndicator(
     Overview top,
     CampaignListView campaign,

@@ -16,7 +16,7 @@ internal sealed class CommitteeStatus
     /// <summary>The campaign with most cases behind a milestone; null if none is running.</summary>
     public required CampaignIndicator? Campaign { get; init; }
 
-    /// <summary>The figures of the last brief of each month. Only the curves need them.</summary>
+    /// <summary>The figures of the last brief of each month. Only the trend charts need them.</summary>
     public required IReadOnlyList<WeekFigures> MonthEnds { get; init; }
 
     public HeatMap Heat =>

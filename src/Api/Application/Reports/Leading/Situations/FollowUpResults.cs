@@ -51,11 +51,13 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
     }
 
-    /// <summary>The worst state of those whose work is still open. Null if there is nobody.</summary>
+    /// <summary>
+    /// Returns the worst follow-up state among the people whose work is still open. Null if there are none.
+    /// </summary>
     public FollowUpView? FollowUpOf(OrganisationId unit) =>
         ResultsIn(unit) is [{ State: not State.Ended } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
 
-    /// <summary>The same as part of a sentence about the unit.</summary>
+    /// <summary>Returns that state as a phrase for a sentence about the unit.</summary>
     public string? NoteOn(OrganisationId unit) =>
         FollowUpOf(unit) is { } state
             ? $"{context.Say("lần đôn đốc trước", "earlier follow-up")}: {state.Words.ToLowerInvariant()}"

@@ -58,11 +58,11 @@ internal sealed partial class HeatMap
     /// <summary>A headline for each of the weakest units, with its worst duty.</summary>
     public IEnumerable<NewsLine> News() => InNews.Select(HeadlineOf);
 
-    /// <summary>Whether the <see cref="News"/> already tells of a unit's problem with this figure.</summary>
+    /// <summary>Whether the <see cref="News"/> already reports a unit's problem with this figure.</summary>
     public bool IsInNews(OrganisationId unit, string figure) =>
         InNews.Contains(unit) && ProblemsOf(unit).Any(problem => problem.Figure == figure);
 
-    /// <summary>Counts the poor units by duty, if the headlines do not name them all.</summary>
+    /// <summary>Counts the units that are behind, by duty, if the headlines do not name them all.</summary>
     public NewsLine? NewsOfAllPoor()
     {
         var poor = units.Count(unit => unit.Signal == Signal.Poor);

@@ -32,7 +32,7 @@ internal abstract class Indicator(Overview top)
     /// <summary>Null if the indicator does not concern the unit.</summary>
     public abstract UnitFigure? FigureOf(OrganisationId unit);
 
-    /// <summary>The values for the small curve, the earliest first.</summary>
+    /// <summary>The values for the small trend chart, the earliest first.</summary>
     public abstract IEnumerable<double?> MonthsOf(OrganisationId unit);
 
     /// <summary>Null unless the unit is behind or at risk.</summary>
@@ -40,7 +40,7 @@ internal abstract class Indicator(Overview top)
         Judge(unit) is { IsProblem: true } judgement ? Describe(unit, judgement.Signal) : null;
 
     /// <summary>What is wrong in the whole of <see cref="Top"/>.</summary>
-    /// <param name="isInNews">whether another line tells of a unit's problem with a figure</param>
+    /// <param name="isInNews">whether another news line already reports a unit's problem with a figure</param>
     public NewsLine? News(Func<OrganisationId, string, bool> isInNews)
     {
         if ((ProblemOf(Top.Unit) ?? OtherNews()) is not { } problem)

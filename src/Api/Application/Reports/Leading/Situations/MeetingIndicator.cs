@@ -6,7 +6,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
 /// <summary>
-/// The cells that met in the last complete month, or in a month next to it that went worse. Only recorded meetings
+/// The cells that met in the last complete month, or in an adjacent month whose result is worse. Only recorded meetings
 /// count.
 /// </summary>
 internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicator(top)
@@ -119,7 +119,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
             unit != Top.Unit && month == TopMonth && Meetings.Owed(unit, month).All(meeting => meeting.IsHeld);
     }
 
-    /// <summary>The cells that have met or still have time, out of all that owe the meeting.</summary>
+    /// <summary>The cells that have met or still have time, out of all that must hold the meeting.</summary>
     private FigureNumber InTime(OrganisationId unit, Period month)
     {
         var owed = Meetings.Owed(unit, month).Count;

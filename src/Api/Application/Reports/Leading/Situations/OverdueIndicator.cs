@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
-/// <summary>The work that is late today. Its past is known only from the weekly briefs.</summary>
+/// <summary>The tasks that are overdue today. Earlier counts come only from the weekly briefs.</summary>
 /// <param name="monthEnds">the figures of the last brief of each month</param>
 internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnlyList<WeekFigures> monthEnds)
     : Indicator(top)
@@ -48,7 +48,9 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
         yield return now.Number.N;
     }
 
-    /// <summary>Whether other lines of the news tell of most overdue tasks, so that one on all would repeat them.</summary>
+    /// <summary>
+    /// Whether other news lines already cover most overdue tasks. A line about the total would then repeat them.
+    /// </summary>
     public bool IsReportedElsewhere(Func<OrganisationId, string, bool> isInNews)
     {
         var told = Top

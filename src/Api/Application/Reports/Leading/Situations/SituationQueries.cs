@@ -8,7 +8,9 @@ using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
-/// <summary>Reads a <see cref="CommitteeStatus"/>. The public queries answer null for a unit that the viewer does not see.</summary>
+/// <summary>
+/// Reads a <see cref="CommitteeStatus"/>. The public queries return null for a unit that the viewer does not see.
+/// </summary>
 [Singleton]
 public sealed class SituationQueries(
     UnitQueries units,

@@ -70,7 +70,7 @@ public sealed record TileView(int Unit, string Name, string Label, Signal Signal
 public sealed record HeatFilter(string? By = null, Signal? Only = null);
 
 /// <summary>The recipient of a follow-up about a unit.</summary>
-/// <param name="Day">of the latest follow-up</param>
+/// <param name="Day">the date of the latest follow-up</param>
 /// <param name="Answer">shown only while the work is late, as in the list of overdue tasks</param>
 public sealed record FollowUpPersonView(
     string Name,
@@ -85,7 +85,9 @@ public sealed record FollowUpPersonView(
     /// <summary>Set if the answer belongs to an earlier follow-up: the day of that one.</summary>
     public DateOnly? EarlierDay { get; init; }
 
-    /// <summary>What the leader wrote about the figures. A message about overdue tasks is in its cases.</summary>
+    /// <summary>
+    /// What the leader wrote about the figures. A message about overdue tasks is shown in their cases instead.
+    /// </summary>
     public string? Message { get; init; }
 }
 

@@ -39,11 +39,11 @@ public static class SituationWords
         return string.Join(' ', parts.Select(part => $"{part.UpperFirst()}."));
     }
 
-    /// <summary>Joins the parts of a detail that are known.</summary>
+    /// <summary>Joins the parts of a detail with semicolons, and skips the empty ones.</summary>
     internal static string Joined(params IEnumerable<string?> parts) =>
         string.Join("; ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
-    /// <summary>"3 ngày", "6 tuần". Both days count.</summary>
+    /// <summary>"3 ngày", "6 tuần". The first and the last day both count.</summary>
     internal static Text DurationSince(DateOnly since, DateOnly today)
     {
         var days = today.DayNumber - since.DayNumber + 1;

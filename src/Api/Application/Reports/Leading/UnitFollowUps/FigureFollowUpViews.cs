@@ -5,8 +5,9 @@ using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
-/// <summary>The unit that a leader follows up, and the figure from which they came.</summary>
-/// <param name="Figure">a figure of the unit's page, "board/proposals" or "records/regulation/0"; null: what is wrong</param>
+/// <summary>The unit that a leader follows up, and the figure from which they opened the form.</summary>
+/// <param name="Figure">a figure of the unit's page, "board/proposals" or "records/regulation/0"; null: the unit's
+/// current problems</param>
 /// <param name="Period">as the figure's list names it: a month, a period of the board, or a lapsed duty</param>
 public sealed record FigureFollowUpQuery(int Unit, string? Figure = null, string? Period = null)
 {
@@ -24,7 +25,9 @@ public sealed record FigureChoice(string Id, string Words, string Address)
     public Signal Signal { get; init; } = Signal.Unknown;
     public string Detail { get; init; } = "";
 
-    /// <summary>The leader came from this figure. If they came from none, every problem is suggested.</summary>
+    /// <summary>
+    /// The leader opened the form from this figure. If the query names no figure, every problem is suggested.
+    /// </summary>
     public bool IsSuggested { get; init; }
 }
 

@@ -8,7 +8,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
-/// <summary>A leader follows up figures of a unit with one of its leaders. No work needs to be late.</summary>
+/// <summary>
+/// Lets a leader send a follow-up about a unit's figures to one of that unit's leaders. No task has to be overdue.
+/// </summary>
 [Singleton]
 public sealed class FigureFollowUps(
     SituationQueries situations,

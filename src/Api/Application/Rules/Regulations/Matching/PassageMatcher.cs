@@ -3,8 +3,8 @@ using Procedures.Api.Application.Rules.Regulations.Texts;
 namespace Procedures.Api.Application.Rules.Regulations.Matching;
 
 /// <summary>
-/// Finds the passage of each value in a text, and compares the value with the quantity there. A value's own number never
-/// helps to choose, and a doubtful match is never called the same.
+/// Finds the passage of each value in a text, and compares the value with the quantity there. The value's number is
+/// never used to choose the passage, and a doubtful match is never reported as the same.
 /// </summary>
 public static class PassageMatcher
 {
@@ -14,7 +14,9 @@ public static class PassageMatcher
     private const double IfCited = 1.8;
     private const double IfLikeQuantity = 1.8;
 
-    /// <summary>A runner-up with this share of the best score makes the choice doubtful, if it disagrees.</summary>
+    /// <summary>
+    /// A match is doubtful if another clause reaches this share of the best score and states a different quantity.
+    /// </summary>
     private const double CloseRunnerUp = 0.88;
 
     /// <summary>A clause that is not cited must have this share of the value's words.</summary>

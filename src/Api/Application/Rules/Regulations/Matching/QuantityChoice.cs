@@ -3,14 +3,17 @@ using Procedures.Api.Application.Rules.Regulations.Texts;
 
 namespace Procedures.Api.Application.Rules.Regulations.Matching;
 
-/// <summary>The one of a clause's quantities that stands nearest to the words of a value.</summary>
-/// <param name="IsDoubtful">a different quantity stands nearly as near</param>
+/// <summary>The quantity in a clause that is nearest to the words of a value's sentence.</summary>
+/// <param name="IsDoubtful">a different quantity is almost as near</param>
 internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoubtful)
 {
     private const double CloseRunnerUp = 0.9;
     private const double IfSharedTerm = 0.1;
 
-    /// <summary>The factor for "at most" against "at most". "At most" against "at least" divides by it.</summary>
+    /// <summary>
+    /// The score is multiplied by this if the value and the quantity have the same bound (such as "at most"), and
+    /// divided by it if their bounds are opposite.
+    /// </summary>
     private const double IfSameBound = 2;
 
     // distances, in letters
@@ -19,7 +22,7 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
     private const int AcrossSentence = 120;
     private const int AcrossQuantity = 60;
 
-    /// <summary>A clause with more is a table, in which nearness says nothing.</summary>
+    /// <summary>A clause with more quantities is a table, where the distance between words means nothing.</summary>
     private const int MaxCandidates = 100;
 
     /// <param name="neighbours">all values that are found in this clause</param>
@@ -65,7 +68,7 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
                 });
         }
 
-        // a word that a neighbour has too does not tell their quantities apart
+        // A word that another value of this clause also has does not help to choose between their quantities.
         double WeightOf(string term) => text.WeightOf(term) * (sharedTerms.Contains(term) ? IfSharedTerm : 1);
     }
 
@@ -84,7 +87,10 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
     )]
     private static partial Regex BoundWords();
 
-    /// <summary>Quantities on the value's scale. Without any, a time may have become one of another scale.</summary>
+    /// <summary>
+    /// Returns the quantities on the value's scale. If there are none and the value is a time, returns all times,
+    /// because the text may have changed the unit.
+    /// </summary>
     private static StatedQuantity[] CandidatesFor(Quantity? value, ImmutableArray<StatedQuantity> stated)
     {
         if (value is null)

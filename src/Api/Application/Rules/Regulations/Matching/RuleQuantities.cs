@@ -94,7 +94,7 @@ public static class RuleQuantities
     private static Quantity Read(Duration duration) =>
         new(Array.Find(TimeUnits, unit => unit.Rule == duration.Unit).Text, Math.Abs(duration.Amount));
 
-    /// <summary>A count has no unit, so the rule's words say what is counted.</summary>
+    /// <summary>A count has no unit, so the unit is read from the rule's text.</summary>
     private static Quantity? Counted(int count, string words) =>
         QuantityReader
             .Read(words)

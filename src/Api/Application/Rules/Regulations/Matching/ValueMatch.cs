@@ -4,7 +4,7 @@ using Procedures.Api.Application.Rules.Regulations.Texts;
 namespace Procedures.Api.Application.Rules.Regulations.Matching;
 
 /// <summary>What is known about a value when its passage is looked for.</summary>
-/// <param name="Sentence">the rule's own words</param>
+/// <param name="Sentence">the text of the rule</param>
 /// <param name="Quantity">null if the value is not a single number</param>
 /// <param name="Citation">the clause that it cites, in this text or in an earlier one</param>
 public sealed record SoughtValue(string Sentence, Quantity? Quantity, string? Citation)
@@ -12,7 +12,7 @@ public sealed record SoughtValue(string Sentence, Quantity? Quantity, string? Ci
     /// <summary>Its passage in the text that it cites, if that is an earlier one and has been uploaded.</summary>
     public Clause? Earlier { get; init; }
 
-    /// <summary>A person has confirmed the value by <see cref="Earlier"/>.</summary>
+    /// <summary>A person has confirmed the value against <see cref="Earlier"/>.</summary>
     public bool IsPinned { get; init; }
 
     /// <summary>The index of the clause that a person has chosen for it.</summary>

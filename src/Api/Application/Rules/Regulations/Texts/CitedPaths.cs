@@ -22,7 +22,7 @@ internal static partial class CitedPaths
         return [.. Numbered().Matches(citation).Select(match => match.Result("$1.$2").TrimEnd('.'))];
     }
 
-    /// <summary>An item such as "(2)c" counts as the clause that holds it.</summary>
+    /// <summary>An item such as "(2)c" counts as the clause that contains it.</summary>
     [GeneratedRegex(@"\([0-9]+\)(\p{Ll}\b)?")]
     private static partial Regex Bracketed();
 

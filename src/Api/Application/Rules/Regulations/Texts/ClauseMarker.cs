@@ -15,9 +15,9 @@ internal enum MarkerKind
     Bracketed,
 }
 
-/// <summary>What a line begins with if it begins a clause.</summary>
+/// <summary>The number or letter with which a clause begins.</summary>
 /// <param name="Name">"II", "5", "4.3.1" or "b"</param>
-/// <param name="Written">as it stands in the line: "Điều 5.", "b)"</param>
+/// <param name="Written">as it is written in the line: "Điều 5.", "b)"</param>
 internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string Written)
 {
     private const string Capital = """(?=[\p{Lu}("“])""";
@@ -38,7 +38,7 @@ internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string
         return new(kind, match.Groups[$"{kind}"].Value, match.Value.TrimEnd());
     }
 
-    /// <summary>Whether a clause with this marker can hold the other one. Items are nested by their order.</summary>
+    /// <summary>Whether a clause with this marker can contain the other one. Items are nested by their order.</summary>
     public bool Holds(ClauseMarker other) =>
         Kind == MarkerKind.Number && other.Kind == MarkerKind.Number
             ? other.Name.StartsWith($"{Name}.", StringComparison.Ordinal)

@@ -124,7 +124,7 @@ public sealed partial class ClauseSplitter
         return clauses.ToImmutable();
     }
 
-    /// <param name="markers">from the clause's own upwards</param>
+    /// <param name="markers">the clause's marker first, then those of the clauses above it</param>
     private static (string Label, string Path) NameOf(ClauseMarker[] markers)
     {
         if (markers is [])

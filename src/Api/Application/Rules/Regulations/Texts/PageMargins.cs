@@ -3,7 +3,9 @@ using Procedures.Api.OfficeFiles.Texts;
 
 namespace Procedures.Api.Application.Rules.Regulations.Texts;
 
-/// <summary>Removes headers, footers and page numbers, which stand in the middle of a clause at a page break.</summary>
+/// <summary>
+/// Removes headers, footers and page numbers, which would appear in the middle of a clause at a page break.
+/// </summary>
 internal static partial class PageMargins
 {
     private const int LinesInMargin = 2;

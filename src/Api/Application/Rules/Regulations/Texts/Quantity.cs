@@ -52,10 +52,15 @@ public sealed record Quantity(QuantityUnit Unit, int Amount, int Whole = 1, bool
             QuantityUnit.Share => new($"ít nhất {Figure}", $"at least {Figure}"),
         };
 
-    /// <summary>Whether a text could have put one in the place of the other without changing its scale.</summary>
+    /// <summary>
+    /// Whether both quantities are on the same scale. Days and working days share a scale, and so do months and years.
+    /// </summary>
     public bool IsLike(Quantity other) => ScaleOf(Unit) == ScaleOf(other.Unit);
 
-    /// <summary>Five years are 60 months, and 20% is a fifth. But 30 days are not 30 working days.</summary>
+    /// <summary>
+    /// Whether both quantities are equal in meaning. Five years are 60 months, and 20% is a fifth. But 30 days are not
+    /// 30 working days.
+    /// </summary>
     public bool Means(Quantity other)
     {
         if (InMonths is { } months)

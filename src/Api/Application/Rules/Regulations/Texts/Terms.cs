@@ -4,11 +4,11 @@ namespace Procedures.Api.Application.Rules.Regulations.Texts;
 
 /// <summary>
 /// The terms by which texts are compared: syllables without accents, and pairs of them, because most Vietnamese words have two.
-/// Figures are no terms. Otherwise a value would prefer any passage that agrees with it.
+/// Numbers are not terms. Otherwise a value would prefer any passage that agrees with it.
 /// </summary>
 internal static partial class Terms
 {
-    /// <param name="Start">where its last syllable stands in the text</param>
+    /// <param name="Start">the position of its last syllable in the text</param>
     public readonly record struct Term(string Text, int Start);
 
     public static IEnumerable<string> Split(string text) => SplitWithPositions(text).Select(term => term.Text);

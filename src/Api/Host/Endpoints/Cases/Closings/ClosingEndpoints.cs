@@ -90,7 +90,7 @@ internal static class ClosingEndpoints
             await undo.UndoAsync(caller.Viewer, id, CaseOf(body.Case), caller.Language, caller.Idempotency())
         );
 
-    /// <summary>An id that cannot be read names no case, so that it never undoes the whole closing.</summary>
+    /// <summary>An invalid id becomes one that matches no case. Null would undo the whole closing.</summary>
     private static CaseId? CaseOf(string? id) =>
         id is null ? null : CaseEndpoints.ParseId(id) ?? new CaseId(Guid.Empty);
 }

@@ -49,7 +49,7 @@ internal static class ServiceEndpoints
         HttpContext http
     )
     {
-        // the signature is over the text as it was sent
+        // Read the raw body, because the signature covers the exact text that was sent.
         using var reader = new StreamReader(http.Request.Body, leaveOpen: true);
         var body = await reader.ReadToEndAsync(http.RequestAborted);
         if (Parse(body, json.Value.SerializerOptions) is not { } request)

@@ -88,7 +88,8 @@ internal static class ImportEndpoints
     /// </summary>
     /// <param name="kind">what the file lists, such as <c>members</c></param>
     /// <param name="name">the name of the file</param>
-    /// <param name="encoding">of a text file that is not Unicode: windows-1258, tcvn3, vni or windows-1252</param>
+    /// <param name="encoding">the encoding of a text file that is not Unicode: windows-1258, tcvn3, vni or
+    /// windows-1252</param>
     private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(
         string? kind,
         string? name,

@@ -12,7 +12,7 @@ internal static class WorkbookResponses
     /// Writes the workbook to a temporary file that is deleted after the response.
     /// A workbook is valid only when it is complete, and a large one should not be held in memory.
     /// </summary>
-    /// <param name="write">gives the file's name, or why there is none</param>
+    /// <param name="write">writes the workbook, and returns its file name or a refusal</param>
     public static async Task<Result<FileStreamHttpResult>> DownloadAsync(Func<Stream, Task<Result<string>>> write)
     {
         var file = Responses.CreateTemporaryFile();

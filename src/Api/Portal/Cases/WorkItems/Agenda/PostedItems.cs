@@ -49,7 +49,7 @@ internal static class PostedItems
         return JsonSerializer.SerializeToElement(data);
     }
 
-    /// <summary>The items whose counts would be refused, each at its place in the form.</summary>
+    /// <summary>Returns an error for each item whose counts would be refused, at its path in the form.</summary>
     public static FormErrors ErrorsOf(IEnumerable<SittingItemView> tried, SittingFormView sitting, Language language)
     {
         var errors = FormErrors.None;
@@ -63,7 +63,8 @@ internal static class PostedItems
     }
 
     /// <summary>
-    /// Of two items with the same number, the one further down the page comes first. So an item moves to the number that is typed.
+    /// If two items have the same number, the one further down the page comes first, so an item that is moved up gets
+    /// the position that was typed.
     /// </summary>
     private static JsonArray Ticked(string body, IFormCollection form) =>
         new([
@@ -90,7 +91,10 @@ internal static class PostedItems
         return entry;
     }
 
-    /// <summary>An item that the page did not show was added meanwhile. It asks for its own count, so it is not overlooked.</summary>
+    /// <summary>
+    /// An item that the page did not show was added meanwhile. It then needs a separate count, so that it is not
+    /// overlooked.
+    /// </summary>
     private static JsonNode EntryOf(ItemFormView item, IFormCollection form)
     {
         var entry = JsonNode.Parse(PostedForm.ReadAt(item.Fields, form, PathOf(item.Item)).GetRawText())!;

@@ -26,14 +26,15 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 public abstract class BulkCompletionPageBase : PortalPage
 {
     /// <summary>
-    /// A value of <see cref="Left"/>: every row that was to be written and still waits. An address is too short to name them all.
+    /// A value of <see cref="Left"/>: every row that was to be written and still waits. A URL is too short to list them
+    /// all.
     /// </summary>
     private const string All = "all";
 
     /// <summary>The most rows whose errors are shown at once.</summary>
     private const int MaxRowsWithErrors = 50;
 
-    /// <summary>More rows with the same result are only counted.</summary>
+    /// <summary>If more rows have the same result, the review shows their number instead of their names.</summary>
     private const int MaxNamesInReview = 30;
 
     /// <summary>The key of the shared sheet. Null if the tasks were ticked in the inbox.</summary>
@@ -88,7 +89,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected Draft? SavedDraft { get; private set; }
     private protected FormErrors Errors { get; private set; } = FormErrors.None;
 
-    /// <summary>Null: no row was refused.</summary>
+    /// <summary>Null if no row was refused.</summary>
     private protected SheetErrors? Refused { get; private set; }
 
     /// <summary>The errors for the top of the page.</summary>
@@ -101,10 +102,10 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected IReadOnlyList<(string Name, string Result)> Counts { get; private set; } = [];
     private protected SheetForm? Typed { get; private set; }
 
-    /// <summary>Compares the rows with their groups' quota for a grade; null: there is no quota.</summary>
+    /// <summary>Compares the rows with their groups' quota for a grade. Null if there is no quota.</summary>
     private protected SheetQuota? Quota { get; private set; }
 
-    /// <summary>Who else has typed into the same sheet; null: nobody has.</summary>
+    /// <summary>Who else has typed into the same sheet, or null if nobody has.</summary>
     private protected string? OtherEditors { get; private set; }
 
     private protected string? DraftAuthor =>
@@ -311,7 +312,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             ];
 
     /// <summary>Checks what was typed for these rows against the current state.</summary>
-    /// <param name="typed">null: the rows' own drafts</param>
+    /// <param name="typed">null to check each row's own draft</param>
     private async Task<Dictionary<int, Refusal>> RefusalsOfAsync(int[] rows, SheetForm? typed)
     {
         var refusals = new Dictionary<int, Refusal>();
@@ -371,7 +372,9 @@ public abstract class BulkCompletionPageBase : PortalPage
             && typed.GetValue("outcome", line) is null
         );
 
-    /// <summary>Nothing is written. The rows are checked all the same, so that the user corrects the sheet only once.</summary>
+    /// <summary>
+    /// Writes nothing, but still checks the rows, so that the user has to correct the sheet only once.
+    /// </summary>
     private async Task RefuseSheetAsync(SheetForm typed, IEnumerable<int> rows, FormErrors sheetErrors)
     {
         var withOutcome = LacksOutcome(typed) ? typed.WithOutcome(Sheet!.Outcomes[0].Id) : typed;
@@ -469,7 +472,10 @@ public abstract class BulkCompletionPageBase : PortalPage
         GoAfterWriting(next, typed, isComplete: unrecorded.Length == 0);
     }
 
-    /// <summary>A device keeps what was typed into rows that somebody else has done meanwhile, and shows it to its author.</summary>
+    /// <summary>
+    /// Redirects after saving. If the form came from a device's outbox and somebody else has meanwhile completed some
+    /// of its rows, the device keeps what was typed for them and shows it to its author.
+    /// </summary>
     private void GoAfterWriting(string next, SheetForm typed, bool isComplete)
     {
         var missed = OutboxPosts.KeyOf(Http) is null ? [] : typed.MissedRows().Take(MaxRowsWithErrors).ToArray();
@@ -583,7 +589,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     }
 
     /// <summary>Writes the rows of a shared sheet together.</summary>
-    /// <returns>those that were refused</returns>
+    /// <returns>the indexes of the refused rows</returns>
     private async Task<List<int>> WriteAsync(
         SheetKey sheet,
         SheetForm typed,
@@ -600,7 +606,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             if (refusal is null)
                 continue;
             unrecorded.Add(row.Index);
-            // a checked paper stays checked, because that belongs to the case
+            // save the ticked papers even if the row is refused, because the dossier belongs to the case
             if (request.Completion?.Dossier is { Count: > 0 } papers)
                 await Cases.TickAsync(Viewer, row.Item.Key.Case, papers);
         }

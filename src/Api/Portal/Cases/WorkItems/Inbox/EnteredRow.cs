@@ -7,7 +7,10 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 /// <summary>What a second person must confirm on a shared sheet: the shared head once, and each row's own values.</summary>
 internal static class EnteredRow
 {
-    /// <summary>"Xuất sắc, 12; Tốt, 4 · Cần 11/20 phiếu; …"; empty where nothing is to be confirmed.</summary>
+    /// <summary>
+    /// Returns a text such as "Xuất sắc, 12; Tốt, 4 · Cần 11/20 phiếu; …", or an empty one if there is nothing to
+    /// confirm.
+    /// </summary>
     public static string Words(WorkItemView item) =>
         item.ToConfirm is not { } entered
             ? ""
@@ -20,7 +23,10 @@ internal static class EnteredRow
                     .Where(words => !string.IsNullOrEmpty(words))
             );
 
-    /// <summary>Each field as most rows have it. The chair's own row names the stand-in, and a teller's row lacks that teller.</summary>
+    /// <summary>
+    /// Returns each shared field with the value that most rows have. Rows can differ: the chair's own row names the
+    /// stand-in, and a teller's row lacks that teller.
+    /// </summary>
     public static IReadOnlyList<FieldView> Head(IEnumerable<WorkItemView> items)
     {
         var fields = items.SelectMany(HeadOf).ToLookup(field => field.Id);

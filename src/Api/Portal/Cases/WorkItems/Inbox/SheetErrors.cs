@@ -7,18 +7,19 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 
 /// <summary>
 /// Explains why rows of a sheet were not written. An error in a shared field is shown once, at the field, and marks no line. Other errors
-/// are shown with the name of their case. A mistake that many lines share is summed up once, and opens only the first of them.
+/// are shown with the name of their case. A mistake that many lines share is reported once, and only the first of these
+/// lines is unfolded.
 /// </summary>
 internal sealed class SheetErrors
 {
-    /// <summary>The most lines with the same mistake that are each named and opened.</summary>
+    /// <summary>Up to this many lines with the same mistake are each named and unfolded.</summary>
     private const int MaxNamed = 3;
 
     private readonly List<Mistake> mistakes;
     private readonly HashSet<WorkItemKey> invalidLines;
     private readonly HashSet<WorkItemKey> openLines;
 
-    /// <param name="refusals">by the row's place in the sheet</param>
+    /// <param name="refusals">by the row's index in the sheet</param>
     /// <param name="sheetErrors">the errors of the sheet as a whole</param>
     public SheetErrors(
         BulkCompletionView sheet,
@@ -139,7 +140,7 @@ internal sealed class SheetErrors
         return new(title, byPath);
     }
 
-    /// <param name="Line">null: the mistake is in a field that all lines share</param>
+    /// <param name="Line">null if the mistake is in a field that all lines share</param>
     private sealed record Mistake(string Path, WorkItemKey? Line, string? Name, string Words)
     {
         public string Sentence =>

@@ -16,10 +16,12 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 /// </summary>
 public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 {
-    /// <summary>The input of a line that names the answer for all rows from which its lists are filled.</summary>
+    /// <summary>
+    /// The name of a line's hidden input. It holds the label of the preset answer that fills the line's lists.
+    /// </summary>
     public const string ListAnswer = "listAnswer";
 
-    /// <summary>The names of the inputs into which somebody types begin like this.</summary>
+    /// <summary>The prefixes of the names of text inputs.</summary>
     private static readonly string[] TextPrefixes =
     [
         FieldPath.Name(""),
@@ -51,7 +53,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     private Dictionary<string, string> Passages =>
         passages ??= PostedPassages.Read(ImmutableDictionary<string, string>.Empty, Shortened);
 
-    /// <summary>What the rows share is copied for each of them, so a text that is too long anyway is cut first.</summary>
+    /// <summary>
+    /// The form with over-long texts cut. Shared values are copied for each row, so a text that would be refused anyway
+    /// is cut first.
+    /// </summary>
     private FormCollection Shortened =>
         shortened ??= new(
             form.ToDictionary(
@@ -60,7 +65,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             )
         );
 
-    /// <summary>Refuses the first text that is over the length limit. Null: all fit.</summary>
+    /// <summary>Returns a refusal for the first text that is too long, or null if all fit.</summary>
     public Refusal? OverLimit()
     {
         var refusals =
@@ -88,7 +93,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 
     public static string Name(string prefix, WorkItemKey key) => $"{prefix}.{key}";
 
-    /// <summary>The row was on the page when it was sent, and is to be written. One that came later, or that somebody left out, stays as it is.</summary>
+    /// <summary>
+    /// True if the row was on the submitted page and must be written. A row that was added later, or left out, stays
+    /// unchanged.
+    /// </summary>
     public bool IsSent(BulkLineView line, BulkCompletionRowView row) =>
         TextOf(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsIncluded(line));
 
@@ -99,7 +107,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             : form.ContainsKey(Name("take", line.Key))
                 || !(line.MustWait || form.ContainsKey(Name("version", line.Key)));
 
-    /// <param name="typed">null: nothing was typed yet</param>
+    /// <param name="typed">null if nothing was typed yet</param>
     public static bool IsTicked(BulkLineView line, SheetForm? typed) => typed?.IsIncluded(line) ?? !line.MustWait;
 
     /// <summary>The keys of the ticked rows that no longer wait for this user.</summary>
@@ -295,13 +303,13 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         && (row.Own.Contains(field) || row.Columns.Contains(field))
         && !form.ContainsKey(FieldPath.Name(Path(line, field)));
 
-    /// <summary>What was typed into a field of a row; null: nothing.</summary>
+    /// <summary>What was typed into a field of a row, or null.</summary>
     public string? ValueOf(BulkLineView line, string field) => TextOf(FieldPath.Name(Path(line, field)));
 
-    /// <summary>What was typed into a field that all rows share; null: nothing.</summary>
+    /// <summary>What was typed into a field that all rows share, or null.</summary>
     public string? Shared(string field) => TextOf(FieldPath.Name(field));
 
-    /// <summary>What was typed as a column's value for all empty rows; null: nothing.</summary>
+    /// <summary>What was typed as a column's value for all empty rows, or null.</summary>
     public string? ForAll(FieldView column) => TextOf(UsualRows.Name(column));
 
     /// <summary>Returns the form with these values in the fields at their paths.</summary>
@@ -316,13 +324,17 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public SheetForm WithOutcome(string outcome) =>
         new(sheet, new FormCollection(new Dictionary<string, StringValues>(form) { ["outcome"] = outcome }));
 
-    /// <summary>For computing results only. They do not depend on the answer.</summary>
+    /// <summary>
+    /// Fills in an unanswered paper confirmation. Use this only to compute results, which do not depend on the answer.
+    /// </summary>
     public SheetForm WithConfirmationAnswered() =>
         Shared(PaperConfirmation.Id) is null && sheet.Shared.Any(field => field.Id == PaperConfirmation.Id)
             ? With([(PaperConfirmation.Id, PaperConfirmation.OnPaper)])
             : this;
 
-    /// <summary>Returns the form with the words of each blank that stands for a shared field in that field.</summary>
+    /// <summary>
+    /// Returns the form with each empty shared field filled from the paper's blank that stands for it.
+    /// </summary>
     public SheetForm WithFilledBlanks() =>
         With(
             from blank in PostedPassages.FieldsIn(form, sheet.Shared)

@@ -13,7 +13,7 @@ internal static class SheetPreview
     /// <summary>True if a row issues a numbered paper. That cannot be undone, so the sheet always previews it.</summary>
     public static bool IssuesNumbers(BulkCompletionView sheet) => PrintingRows(sheet).Any(row => row.Item!.Issues);
 
-    /// <param name="typed">null: the sheet as it opens</param>
+    /// <param name="typed">null to preview the sheet with its initial values</param>
     public static Task<StepPreview> BuildAsync(
         RowPreviews previews,
         Viewer viewer,
@@ -30,7 +30,9 @@ internal static class SheetPreview
         return previews.PreviewSheetAsync(viewer, rows, [.. sheet.Shared.Select(field => field.Id)], language);
     }
 
-    /// <summary>Whoever confirms a count cannot change its papers.</summary>
+    /// <summary>
+    /// Leaves out rows that wait for confirmation, because the second person cannot change their papers.
+    /// </summary>
     private static IEnumerable<BulkCompletionRowView> PrintingRows(BulkCompletionView sheet) =>
         sheet
             .RowsInOrder.Select(row => row.Item)

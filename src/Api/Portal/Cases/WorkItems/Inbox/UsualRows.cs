@@ -9,7 +9,7 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 /// <summary>Gives the usual answer to the rows of a sheet that have none.</summary>
 internal static class UsualRows
 {
-    /// <summary>Every line of a sheet asks for them, and finding them reads every line.</summary>
+    /// <summary>A cache. Every line of a sheet needs the empty choices, and finding them reads every line.</summary>
     private static readonly ConditionalWeakTable<BulkCompletionView, FieldView[]> EmptyChoicesBySheet = [];
 
     /// <summary>From the most exact count to the least.</summary>
@@ -64,7 +64,7 @@ internal static class UsualRows
         select (line, column, points);
 
     /// <summary>The inputs that give all valid votes of a row to its usual grade. A row with votes for another grade stays as it is.</summary>
-    /// <param name="only">the key of one line; null: all lines</param>
+    /// <param name="only">the key of one line, or null for all lines</param>
     public static IEnumerable<(string Path, string Votes)> Votes(
         BulkCompletionView sheet,
         SheetForm typed,
@@ -112,7 +112,7 @@ internal static class UsualRows
         bool IsPossible(string number) => TypedNumber.ReadCount(number) <= most;
     }
 
-    /// <summary>The base of a row if everybody came who counts only then.</summary>
+    /// <summary>The row's base plus the members who are away, and who count only if they attend.</summary>
     private static int? MostVoters(BulkLineView line)
     {
         var away = line.Field(VoteSheetFields.AlsoPresent)?.Fields?[0].Options?.Count ?? 0;

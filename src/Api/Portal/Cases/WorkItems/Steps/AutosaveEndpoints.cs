@@ -14,7 +14,7 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 /// </summary>
 internal static class AutosaveEndpoints
 {
-    /// <summary>Text alone: files are sent with the form's own buttons.</summary>
+    /// <summary>Autosave sends only text. Files are sent with the form's own buttons.</summary>
     public const int MaxBytes = 512 * 1024;
 
     public sealed record TypingAnswer(int Version, string Words);

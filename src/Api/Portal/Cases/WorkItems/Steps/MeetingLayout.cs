@@ -8,15 +8,18 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 /// <summary>Sorts the fields of a meeting into the parts of its form. The page and the printed form have the same order.</summary>
 internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 {
+    /// <summary>The checklists, whose rows the user only ticks off.</summary>
     public IEnumerable<FieldView> Ticked => Fields.Where(input => input.Shown && IsTicked(input));
 
     public IEnumerable<FieldView> Open => Plain.Where(IsOpen);
 
+    /// <summary>The optional extras, each folded under its own name.</summary>
     public IEnumerable<FieldView> Added => Plain.Where(IsAdded);
 
+    /// <summary>The details of the meeting, such as its date, place and chair.</summary>
     public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes);
 
-    /// <summary>As <see cref="Head"/>, for the screen.</summary>
+    /// <summary><see cref="Head"/> for the screen, where the date may be only a suggestion.</summary>
     public IEnumerable<FieldView> HeadToFill => Head.Select(WithDayAsked);
 
     /// <summary>The fields that a meeting needs only when it takes the votes of other cases.</summary>
@@ -94,7 +97,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         return field with { IsGuess = true, Value = isUsualDay ? null : field.Value };
     }
 
-    /// <summary>Rows that are there already and only have to be ticked off.</summary>
+    /// <summary>True for a list whose rows already exist and only have to be ticked off.</summary>
     private bool IsTicked(FieldView field) =>
         field.Id == MeetingFields.Lines && item.Lines.Any(line => !line.IsAlone)
         || field is { Type: FieldType.Repeat, Value: { ValueKind: JsonValueKind.Array } rows }

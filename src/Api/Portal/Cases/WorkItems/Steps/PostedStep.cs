@@ -10,7 +10,8 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 /// <summary>What a step's form holds when it is posted, by one of its buttons or while somebody types.</summary>
 /// <param name="Dossier">only the changed lines, so that an untouched line is not ticked in the name of whoever saves</param>
 /// <param name="ItemVersion">the version of the work item that the form was shown with</param>
-/// <param name="DraftVersion">the version of the draft that the form was shown with, 0 for none; null: not given</param>
+/// <param name="DraftVersion">the version of the draft that the form was shown with, 0 if there was no draft, or null
+/// if not posted</param>
 internal sealed record PostedStep(
     JsonElement Data,
     IReadOnlyDictionary<string, TypedLine> Dossier,
@@ -51,7 +52,10 @@ internal sealed record PostedStep(
         };
     }
 
-    /// <summary>Reads the preview or the check page. All but the passages and the blanks stays as it is in the draft.</summary>
+    /// <summary>
+    /// Reads the preview or the check page. Only the passages and the blanks are read. Everything else comes from the
+    /// draft.
+    /// </summary>
     public static PostedStep ReadPassages(WorkItemView item, CompleteRequest? drafted, IFormCollection form)
     {
         var rest = drafted ?? CompleteRequest.WithInitialValues(new StepForm(item, Language.Vietnamese).Item.Form);
@@ -77,7 +81,7 @@ internal sealed record PostedStep(
     private static int? DraftVersionOf(IFormCollection form) =>
         int.TryParse(TextOf(form, "draft"), out var draft) ? draft : null;
 
-    /// <summary>The button that was pressed. The button of an outcome sends the form.</summary>
+    /// <summary>Returns the action of the clicked button. The button of an outcome counts as "send".</summary>
     public static string? ActOf(IFormCollection form) =>
         TextOf(form, "act") ?? (TextOf(form, "outcome") is null ? null : "send");
 
@@ -97,7 +101,7 @@ internal sealed record PostedStep(
             .ToArray();
         if (commented.Length > 0)
             return commented.FirstOrDefault(id => id != chosen) ?? chosen;
-        // a comment outside the folds belongs to the main button
+        // a comment outside the folded sections belongs to the main outcome, which the input "straight" holds
         return TextOf(form, "comment") is null ? chosen : TextOf(form, "straight");
     }
 
@@ -110,7 +114,7 @@ internal sealed record PostedStep(
     public IReadOnlyDictionary<string, DossierTickRequest> Ticks =>
         Dossier.ToDictionary(line => line.Key, line => line.Value.Request());
 
-    /// <summary>Inputs "d.{code}.state", "d.{code}.paperDate", "d.{code}.keptAt".</summary>
+    /// <summary>Reads the inputs "d.{code}.state", "d.{code}.paperDate" and "d.{code}.keptAt".</summary>
     private static Dictionary<string, TypedLine> Lines(WorkItemView item, IFormCollection form) =>
         item
             .Dossier.Where(line => form.ContainsKey($"d.{line.Code}.state"))

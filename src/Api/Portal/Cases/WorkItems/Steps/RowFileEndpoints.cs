@@ -9,7 +9,7 @@ using Procedures.Api.Storage.Cases.WorkItems;
 
 namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 
-/// <summary>Answers a step's form with one of its lists as a workbook. The page stays as it is.</summary>
+/// <summary>Downloads one list of a step's posted form as a workbook. The browser stays on the page.</summary>
 internal static class RowFileEndpoints
 {
     public static void MapRowFiles(this IEndpointRouteBuilder routes) =>

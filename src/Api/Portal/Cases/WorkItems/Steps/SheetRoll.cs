@@ -23,11 +23,13 @@ public sealed class SheetRoll
     /// <summary>The people whose state comes from the register: exempt, elsewhere, suspended.</summary>
     public Dictionary<int, (string State, string Label)> Known { get; } = [];
 
-    /// <summary>Null: the sheet has no roll.</summary>
+    /// <summary>Returns null if the sheet has no roll.</summary>
     public static SheetRoll? Find(SheetView? sheet) =>
         sheet?.Rows.Any(rows => rows.Id == MeetingFields.Roll) == true ? new(sheet) : null;
 
-    /// <summary>When somebody counts for the quorum: always, present or never.</summary>
+    /// <summary>
+    /// Returns when the person counts for the quorum: "always", "present" (only if present) or "never".
+    /// </summary>
     public string Counts(int person)
     {
         if (RowsOf("counted").Any(row => row.Person == person))

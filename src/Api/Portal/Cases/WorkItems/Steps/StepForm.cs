@@ -36,8 +36,8 @@ public sealed class StepForm
             ? only
             : null;
 
-    /// <summary>What the button of an outcome would send now.</summary>
-    /// <param name="outcome">null: the outcome of the draft, or else the usual one</param>
+    /// <summary>Returns the request that an outcome's button would send now.</summary>
+    /// <param name="outcome">null for the draft's outcome, or else the usual one</param>
     public CompleteRequest AsSent(CompleteRequest? drafted, string? outcome)
     {
         var request = drafted ?? CompleteRequest.WithInitialValues(Item.Form);

@@ -73,7 +73,7 @@ public abstract class StepPageBase : PortalPage
 
     private protected WorkItemView? View { get; private set; }
 
-    /// <summary>Null: the step issues no paper that its signer must approve.</summary>
+    /// <summary>Null if the step issues no paper that its signer must approve.</summary>
     private protected PaperApprovalView? Approval { get; private set; }
     private protected FormErrors Errors { get; set; } = FormErrors.None;
     private protected IReadOnlyDictionary<string, TypedLine> TypedDossier { get; private set; } =
@@ -189,12 +189,12 @@ public abstract class StepPageBase : PortalPage
         var act = PostedStep.ActOf(Posted) ?? "recheck";
         if (fileErrors is not null && (await Commands.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
         {
-            // the files that were good are in the draft now
+            // the valid files are now in the draft
             var ofForm = act == "send" ? await ValidateAsync(typed.Completion, typed.Dossier) : null;
             Refuse(fileErrors.And(ofForm), form: FormCollection.Empty);
             return;
         }
-        // whichever button came with a file, its rows are shown before anything is sent
+        // if a file with rows was uploaded, show those rows first, whichever button was clicked
         if (filled is { List: { } list, Rows: { } rows })
         {
             var report = RowUploads.Report(Here, OnlyRows, rows);
@@ -284,6 +284,7 @@ public abstract class StepPageBase : PortalPage
         if (await ValidateAsync(request, typed.Dossier) is { } formErrors)
             await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", formErrors);
         else if (await NeedsCheckPageAsync(typed))
+            // "{draft}" is replaced with the version of the saved draft
             await SaveDraftAsync(typed, Here + "/check?draft={draft}", isValid: true);
         else
             await CompleteAsync(typed);
@@ -405,7 +406,8 @@ public abstract class StepPageBase : PortalPage
     /// Ticks the dossier lines, then saves the draft. The lines belong to the case and count at once. A line that cannot be ticked stays in
     /// the draft.
     /// </summary>
-    /// <param name="isValid">the step would be accepted, so dossier lines that cannot be ticked yet are not reported</param>
+    /// <param name="isValid">true if the step would be accepted, so dossier lines that cannot be ticked yet are not
+    /// reported</param>
     private protected async Task SaveDraftAsync(PostedStep typed, string next, bool isValid = false)
     {
         if (!View!.Mine)
