@@ -119,7 +119,7 @@ export function FormEditor({
           .join(' · ')
       }
       initial={() => ({
-        id: uniqueId('truong', new Set(value.map((field) => stringOf(field['id'])))),
+        id: uniqueId('truong', new Set(value.map((field) => stringOf(field['id']))), ''),
         type: 'text',
         vi: '',
         required: true,
@@ -193,7 +193,7 @@ function FieldSettings({
     change: (count, undoGroup) =>
       at(edits, 'example').change(count === undefined ? undefined : { rows: count }, undoGroup),
   };
-  const named = withDerivedId(edits, { workflow, placeholder: 'truong', taken, toId: camel });
+  const named = withDerivedId(edits, { workflow, placeholder: 'truong', taken, toId: camel, separator: '' });
   const hasOptionList = traits.options === 'listed';
   const [lower, upper] = isNumber(type)
     ? [t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')]

@@ -11,21 +11,23 @@ interface IdRule {
   readonly placeholder: string;
   readonly taken: ReadonlySet<string>;
   readonly toId?: (name: string) => string;
+  /** What precedes the number that makes an id unique. */
+  readonly separator?: string;
 }
 
 /** Derives the id of an item from its name, until the author types another id or something refers to it. */
 export function withDerivedId(edits: Edits<JsonObject>, rule: IdRule): Edits<JsonObject> {
-  const { workflow, placeholder, taken, toId = kebab } = rule;
+  const { workflow, placeholder, taken, toId = kebab, separator } = rule;
   const id = stringOf(edits.value?.['id']);
   const name = stringOf(edits.value?.['vi']);
-  const isDerived = id.replace(/-\d+$/, '') === placeholder || id === uniqueId(toId(name), taken);
+  const isDerived = id.replace(/-?\d+$/, '') === placeholder || id === uniqueId(toId(name), taken, separator);
   if (!isDerived || isReferenced(workflow, id)) return edits;
   return {
     ...edits,
     change: (next, undoGroup) => {
       const wanted = toId(stringOf(next?.['vi']));
       const isRenamed = wanted !== '' && next?.['vi'] !== name;
-      edits.change(isRenamed ? { ...next, id: uniqueId(wanted, taken) } : next, undoGroup);
+      edits.change(isRenamed ? { ...next, id: uniqueId(wanted, taken, separator) } : next, undoGroup);
     },
   };
 }

@@ -126,6 +126,14 @@ describe('the form', () => {
   const names = (session: Session) =>
     objectsOf(valueAt(step(session), ['fields'])).map((field) => [field['id'], field['vi']]);
 
+  it('gives two new fields ids that the checks accept', () => {
+    const session = show(task(), 'viec');
+    const form = open('Fields');
+    fireEvent.click(within(form).getByRole('button', { name: 'Thêm trường' }));
+    fireEvent.click(within(form).getByRole('button', { name: 'Thêm trường' }));
+    expect(names(session).map(([id]) => id)).toEqual(['truong', 'truong2']);
+  });
+
   it('derives the id of a new field from its name until something refers to it', () => {
     const session = show(task(), 'viec');
     const form = open('Fields');

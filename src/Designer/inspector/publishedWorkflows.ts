@@ -6,6 +6,7 @@ import { objectsOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 
+const None: readonly Workflow[] = [];
 const cache = new Map<string, Promise<Workflow | undefined>>();
 
 function loadPublished(procedure: string): Promise<Workflow | undefined> {
@@ -27,7 +28,7 @@ export function usePublishedWorkflows(procedures: readonly string[]): {
   readonly found: readonly Workflow[];
   readonly isLoading: boolean;
 } {
-  const [found, setFound] = useState<readonly Workflow[]>([]);
+  const [found, setFound] = useState(None);
   const [loadedNames, setLoadedNames] = useState('');
   const names = procedures.join(' ');
   useEffect(() => {
@@ -36,14 +37,14 @@ export function usePublishedWorkflows(procedures: readonly string[]): {
       void Promise.all(names.split(' ').map(loadPublished)).then((all) => {
         const loaded = all.filter((workflow) => workflow !== undefined);
         if (isCancelled) return;
-        if (loaded.length > 0) setFound(loaded);
+        setFound(loaded.length > 0 ? loaded : None);
         setLoadedNames(names);
       });
     return () => {
       isCancelled = true;
     };
   }, [names]);
-  return { found, isLoading: names !== '' && loadedNames !== names };
+  return { found: names === '' ? None : found, isLoading: names !== '' && loadedNames !== names };
 }
 
 /** The form with which cases of a procedure begin. */

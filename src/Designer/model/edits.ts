@@ -299,11 +299,13 @@ export function paste(
   clip: Clip,
   offset: Point,
 ): { readonly workflow: Workflow; readonly ids: readonly string[] } {
-  const taken = new Set(activitiesOf(workflow).map((step) => step.id));
+  const existing = new Set(activitiesOf(workflow).map((step) => step.id));
+  // references are replaced one id after the other, so a new id must not equal another id of the clip
+  const taken = new Set([...existing, ...clip.activities.map((step) => step.id)]);
   const names = new Set(activitiesOf(workflow).map((step) => step.name ?? ''));
   const ids = new Map<string, string>();
   for (const { id } of clip.activities) {
-    const newId = uniqueId(id, taken);
+    const newId = existing.has(id) ? uniqueId(id, taken) : id;
     taken.add(newId);
     ids.set(id, newId);
   }

@@ -66,10 +66,10 @@ export const pascal = (id: string): string =>
     .join('');
 
 /** An id that is not taken: `tham-dinh`, `tham-dinh-2`. */
-export function uniqueId(wanted: string, taken: ReadonlySet<string>): string {
+export function uniqueId(wanted: string, taken: ReadonlySet<string>, separator = '-'): string {
   const base = wanted || 'x';
   for (let number = 1; ; number++) {
-    const id = number === 1 ? base : `${base}-${number}`;
+    const id = number === 1 ? base : `${base}${separator}${number}`;
     if (!taken.has(id)) return id;
   }
 }

@@ -135,6 +135,18 @@ describe('editing a workflow', () => {
     expect(readClip('<b>no</b>')).toBeUndefined();
   });
 
+  it('keeps the references of pasted steps apart when one has the id that the other would get', () => {
+    const first = copied(admission, new Set(['cell-committee-check', 'cell-vote']));
+    const activities = first.activities.map((copy) =>
+      copy.id === 'cell-vote' ? { ...copy, id: 'cell-committee-check-2' } : copy,
+    );
+
+    const { workflow } = paste(admission, { ...first, activities, connections: [] }, { x: 40, y: 40 });
+
+    const prefill = valueAt(step(workflow, 'cell-committee-check-2'), ['fields', 0, 'prefill']);
+    expect(prefill).toBe('cell-committee-check-3.meetingDate');
+  });
+
   it('renames a step in every reference, reversibly', () => {
     const renamed = renameStep('cell-vote', 'vote-of-cell')(admission);
     expect(JSON.stringify(renamed)).not.toMatch(/"cell-vote["./]|\{cell-vote\.|visits\.cell-vote|opened\.cell-vote/);

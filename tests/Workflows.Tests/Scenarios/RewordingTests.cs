@@ -20,8 +20,9 @@ public sealed partial class RewordingTests
         .. Shipped.Definitions.Select(definition => ReadReworded(definition.Id)),
     ];
 
-    public static TheoryData<string> ProcedureIds =>
-        [.. Shipped.Scenarios().Select(shipped => shipped.Scenario.Procedure).Distinct()];
+    private static readonly ILookup<string, (string File, Scenario Scenario)> ScenariosByProcedure = Shipped.Scenarios().ToLookup(shipped => shipped.Scenario.Procedure);
+
+    public static TheoryData<string> ProcedureIds => [.. ScenariosByProcedure.Select(scenarios => scenarios.Key)];
 
     [Fact]
     public void Every_step_of_the_reworded_workflows_has_another_label() =>
@@ -32,7 +33,7 @@ public sealed partial class RewordingTests
     [Theory, MemberData(nameof(ProcedureIds))]
     public void The_scenarios_give_the_same_results_with_reworded_labels(string procedure)
     {
-        foreach (var (file, scenario) in Shipped.Scenarios().Where(shipped => shipped.Scenario.Procedure == procedure))
+        foreach (var (file, scenario) in ScenariosByProcedure[procedure])
         foreach (var variant in scenario.Cases.Select(WithoutExpectedWords))
         {
             var expected = Run(scenario, variant, Shipped.Definitions);

@@ -798,7 +798,7 @@ internal sealed class HistorySentences(
             .FirstOrDefault(node => node.Result == finished.Outcome)
             ?.Label
             ?? PeriodEnds.NameOf(finished.Outcome)
-            ?? new Text(finished.Withdrawn ? "đã rút" : finished.Outcome);
+            ?? (finished.Withdrawn ? new Text("đã rút", "withdrawn") : new Text(finished.Outcome));
         return Line("case-finished", $"Kết thúc hồ sơ: {label.Vi}.", $"Case closed: {label.En}.");
     }
 

@@ -69,7 +69,7 @@ internal sealed class RuleExport(OverrideQueries overrides) : IListExport
                 [
                     .. query.Kind is { } kind ? [new Text(kinds.GetValueOrDefault(kind, kind))] : Array.Empty<Text>(),
                     .. query.State is { } confidence ? [ConfidenceLabel(confidence)] : Array.Empty<Text>(),
-                    .. query.Only is not null ? [new Text("đơn vị tự nhập", "overrides")] : Array.Empty<Text>(),
+                    .. query.Only is not null ? [DescribeOnly(query.Only)] : Array.Empty<Text>(),
                     .. query.Procedure is { } procedure
                         ?
                         [
@@ -93,4 +93,9 @@ internal sealed class RuleExport(OverrideQueries overrides) : IListExport
             "assumed" => new("giả định", "assumed"),
             _ => new(state),
         };
+
+    private static Text DescribeOnly(string only) =>
+        only == OverrideFilter.Changed
+            ? new("đơn vị tự nhập và bản mới cũng đã đổi", "overrides whose defaults have changed")
+            : new("đơn vị tự nhập", "overrides");
 }

@@ -133,7 +133,7 @@ internal static class DefinitionEndpoints
                 var results = await ApplyToAllAsync(request.DefinitionIds, id =>
                     commands.RetractAsync(id, RetractReason, caller.Viewer)
                 );
-                return Results.Json(
+                return results.Refusal is { } refusal ? ElsaProblems.Create(refusal, caller.Http) : Results.Json(
                     new
                     {
                         retracted = results.Done,

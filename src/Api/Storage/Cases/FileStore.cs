@@ -44,7 +44,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     private static readonly Statement Finish = new(
         "update files set size = $2:long, sha256 = $3:text where id = $1:text"
     );
-    private static readonly Statement DropParts = new("delete from file_parts where file_id = $1:text");
+    private static readonly Statement DropParts = new("delete from file_parts where file_id = $1:text and not exists (select 1 from files where id = $1)");
     private static readonly Statement Drop = new("delete from files where id = $1:text and case_id is null");
     private static readonly Statement Find = new(
         "select name, type, size, sha256, uploaded_by, case_id from files where id = $1:text and size >= 0"
@@ -191,7 +191,8 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     }
 
     /// <summary>Drops an upload that no step has linked.</summary>
-    public static IReadOnlyList<Call> Dropping(string id) => [DropParts.With(id), Drop.With(id)];
+    // the row goes first: a file that a step has linked meanwhile keeps its row, and therefore its content
+    public static IReadOnlyList<Call> Dropping(string id) => [Drop.With(id), DropParts.With(id)];
 
     /// <summary>Drops uploads of more than a day ago that no step has linked.</summary>
     public async Task<int> DropOrphansAsync(CancellationToken cancel = default)

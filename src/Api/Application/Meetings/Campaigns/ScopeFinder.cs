@@ -51,9 +51,8 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
         [EnumeratorCancellation] CancellationToken cancel = default
     )
     {
-        for (var index = 0; index < campaign.Opens.Length; index++)
+        foreach (var (index, opens) in campaign.Opens.Index())
         {
-            var opens = campaign.Opens[index];
             var search = SearchOf(index, campaign, launch, organisation, referenceData);
             var existing = await AdoptableAsync(search, stored: null, cancel);
             var subjects = opens.For switch

@@ -64,12 +64,14 @@ public sealed class ScopeProposals(
             )
         )
             return founded;
+        // a subject's key holds the index of its entry in Opens, which the search below counts anew
+        var organisationEntries = definition.Opens.Index().Where(entry => entry.Item.For is OrganisationsIn).ToArray();
         var scopeRows = await subCases.RowsAsync(campaign, cancel);
         await foreach (
             var subject in scopes.FindAsync(
                 definition with
                 {
-                    Opens = [.. definition.Opens.Where(opens => opens.For is OrganisationsIn)],
+                    Opens = [.. organisationEntries.Select(entry => entry.Item)],
                 },
                 campaign.Launch with
                 {
@@ -83,7 +85,7 @@ public sealed class ScopeProposals(
             if (
                 subject.Excluded is null
                 && current.Directory.Get(subject.Organisation).Founded > campaign.Launch.On
-                && !scopeRows.Contains(subject.Key.Row)
+                && !scopeRows.Contains(new ScopeKey(organisationEntries[subject.Key.Opens].Index, subject.Key.Id).Row)
             )
                 founded.Add(subject.Organisation);
         return founded;

@@ -413,7 +413,9 @@ public sealed class ImportCommands(
                     );
                 // Keep the question with the line, so that the user can choose again.
                 var remarks = staged.RemarksJson is { } json ? ImportJson.Read<LineRemarks>(json) : LineRemarks.Nothing;
-                remarks = remarks with { Reason = row.Remarks.Reason, Choices = row.Remarks.Choices };
+                var isUnresolved = staged.State is RowState.Conflict or RowState.Error;
+                var choices = row.Remarks.Choices.Concat(remarks.Choices.IsDefault ? [] : remarks.Choices);
+                remarks = remarks with { Reason = isUnresolved ? remarks.Reason : row.Remarks.Reason, Choices = [.. choices.DistinctBy(choice => choice.Id)] };
                 staged = staged with { Line = ImportJson.Write(row.Line), RemarksJson = ImportJson.Write(remarks) };
                 calls.Add(staged.Replacing(import.Number));
             }

@@ -1,9 +1,11 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Schema;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -17,6 +19,25 @@ namespace Procedures.Api.Storage.Cases.FactLoading;
 /// <summary>Loads what the engine asks for. Remembers the files it found, so that the step links them.</summary>
 public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 {
+    // the class of the reader's own work in the case shows whether the reader has access to it
+    private static readonly Statement ReadMeetings = new(
+        $"""
+        select m.sheet, c.number, m.class, c.unit_path, (
+            select max(w.class) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
+            where a.case_id = m.case_id and a.person = $1 and {InboxStore.HasAccessSql("a")})
+        from meetings m join {CaseRows.ForSystem} c on c.id = m.case_id join case_events e on e.case_id = m.case_id and e.number = m.entry
+        where m.organisation = $3 and m.body = $4 and m.case_id <> $5 and m.day between $6 and $7
+        order by m.day desc, e.at desc, c.number desc
+        """,
+        Column.Int,
+        Column.Str,
+        Column.Int,
+        Column.Str,
+        Column.Case,
+        Column.Day,
+        Column.Day
+    );
+
     private readonly List<string> files = [];
     private readonly List<FactKey> requestedKeys = [];
 
@@ -217,7 +238,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         var since = fact.OrEarlier ? fact.On.AddYears(-1) : fact.On;
         await read([
             new Query(
-                StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, viewer.Person, Case, since),
+                ReadMeetings.With(viewer.Person, InboxStore.LostPostsOf(viewer), fact.Organisation, fact.Body, Case, since, fact.On),
                 row =>
                 {
                     if (
@@ -238,7 +259,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     private async Task<SharedMeeting?> UnrestrictedMeetingAsync(SharedMeetingFact fact)
     {
         var meetings = await read.ListAsync(
-            StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, default(PersonId), Case, fact.On),
+            ReadMeetings.With(default(PersonId), "", fact.Organisation, fact.Body, Case, fact.On, fact.On),
             row =>
                 ((Confidentiality)row.Int(2)).IsNeedToKnow()
                     ? null

@@ -103,17 +103,6 @@ internal static class StepStatements
         "select data from drafts where case_id = $1:case and item = $2:int order by at desc limit 1"
     );
 
-    // the class of the reader's own work in the case shows whether the reader has access to it
-    public static readonly Statement ReadMeetings = new(
-        $"""
-        select m.sheet, c.number, m.class, c.unit_path,
-        (select max(w.class) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = m.case_id and a.person = $4:int)
-        from meetings m join {CaseRows.ForSystem} c on c.id = m.case_id join case_events e on e.case_id = m.case_id and e.number = m.entry
-        where m.organisation = $1:int and m.body = $2:text and m.case_id <> $5:case
-        and m.day between $6:day and $3:day order by m.day desc, e.at desc, c.number desc
-        """
-    );
-
     // if only the month or year of birth is known, birth_date holds its first day
     public static readonly Statement FindApplicant = new(
         """

@@ -284,10 +284,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var dissolvedCells = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
         var touched = await transaction.WriteAsync([
             .. conflicts.Select(pair =>
-                ImportStatements.MarkConflict.With(import.Number, pair.Key, ImportJson.Write(pair.Value))
+                ImportStatements.MarkConflict.With(import.Number, pair.Key, Concealed.Text(ImportJson.Write(pair.Value)))
             ),
             .. dissolvedCells.Select(cell =>
-                ImportStatements.MarkCellConflict.With(import.Number, cell, ImportJson.Write(CellGone))
+                ImportStatements.MarkCellConflict.With(import.Number, cell, Concealed.Text(ImportJson.Write(CellGone)))
             ),
         ]);
         return touched.Sum();
@@ -318,7 +318,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                     ?? RefusalOfCard(row, cardHolders);
                 if (remarks is not null)
                 {
-                    calls.Add(ImportStatements.MarkConflict.With(import.Number, row.Number, ImportJson.Write(remarks)));
+                    calls.Add(ImportStatements.MarkConflict.With(import.Number, row.Number, Concealed.Text(ImportJson.Write(remarks))));
                     conflicts++;
                 }
                 else if (row.IsNew)

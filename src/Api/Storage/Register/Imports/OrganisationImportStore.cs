@@ -74,7 +74,7 @@ public static class OrganisationImportStore
             {
                 var remarks = new LineRemarks([], matched[index].Reason ?? ChangedSincePreview);
                 calls.Add(
-                    ImportStatements.MarkConflict.With(import.Number, rows[index].Number, ImportJson.Write(remarks))
+                    ImportStatements.MarkConflict.With(import.Number, rows[index].Number, Concealed.Text(ImportJson.Write(remarks)))
                 );
             }
             else if (matched[index] is { State: RowState.New or RowState.Changed, Organisation: { } organisation })
@@ -84,7 +84,7 @@ public static class OrganisationImportStore
                         import.Number,
                         rows[index].Number,
                         organisation.Id,
-                        after.TryGetValue(organisation.Id, out var previous) ? ImportJson.Write(previous) : null
+                        Concealed.Text(after.TryGetValue(organisation.Id, out var previous) ? ImportJson.Write(previous) : null)
                     )
                 );
                 calls.AddRange(OrganisationRows.BuildCalls(organisation));
