@@ -32,7 +32,7 @@ public sealed class SpellingTests
     [InlineData("ha\u0323", 2, "h")]
     [InlineData("ngắn", 10, "ngắn")]
     public void A_text_is_never_cut_in_the_middle_of_a_letter(string text, int length, string kept) =>
-        Spelling.Cut(text, length).ShouldBe(kept);
+        Spelling.Truncate(text, length).ShouldBe(kept);
 
     [Theory]
     [InlineData("Biên bản họp chi bộ lần 2.pdf", 20, "Biên bản họp c…2.pdf")]
@@ -54,9 +54,9 @@ public sealed class SpellingTests
     [InlineData("Hòa", "Hóa", false)]
     [InlineData("Thúy", "Thùy", false)]
     public void Names_match_whichever_vowel_carries_the_tone_mark(string first, string second, bool isSame) =>
-        SameWords.Are(first, second).ShouldBe(isSame);
+        SameWords.AreEqual(first, second).ShouldBe(isSame);
 
     [Fact]
     public void A_letter_after_a_combining_mark_begins_no_word() =>
-        PersonNames.Written("KSOR MƠ\u0306U").ShouldBe("Ksor Mơ\u0306u");
+        PersonNames.FixCapitalisation("KSOR MƠ\u0306U").ShouldBe("Ksor Mơ\u0306u");
 }

@@ -25,7 +25,7 @@ namespace Procedures.Api.Portal;
 public static class PortalHost
 {
     /// <summary>The most values in one form: 2,000 rows, each with its keys and a dozen answers.</summary>
-    private const int MaxValues = 32_768;
+    private const int MaxFormValues = 32_768;
 
     public static IServiceCollection AddPortal(this IServiceCollection services)
     {
@@ -41,7 +41,7 @@ public static class PortalHost
         services.AddSingleton<DeviceTickets>();
         services.AddSingleton<IAntiforgeryAdditionalDataProvider, FormTimestamps>();
         // a committee's list has thousands of rows, and each has several values
-        services.Configure<FormOptions>(form => form.ValueCountLimit = MaxValues);
+        services.Configure<FormOptions>(form => form.ValueCountLimit = MaxFormValues);
         return services;
     }
 
@@ -71,7 +71,7 @@ public static class PortalHost
         app.UseExpiredForms();
         app.UseMiddleware<RepeatedForms>();
         app.Use(ShareReadsAsync);
-        app.Use(KeepFonts);
+        app.Use(CacheFonts);
         app.MapStaticAssets().AllowAnonymous();
         app.MapRazorComponents<Root>();
         var forms = app.MapGroup("").ExcludeFromDescription();
@@ -116,7 +116,7 @@ public static class PortalHost
     private static IResult Search(IFormCollection form, SearchProtector words)
     {
         var typed = string.Concat(
-            form["q"].ToString().Take(SearchText.MaxLetters).Where(sign => !char.IsSurrogate(sign))
+            form["q"].ToString().Take(SearchText.MaxLength).Where(sign => !char.IsSurrogate(sign))
         );
         return Results.LocalRedirect(UnitAndDays.AddressAfter(form, "/search", ("s", words.Seal(typed))));
     }
@@ -125,7 +125,7 @@ public static class PortalHost
     /// Lets browsers cache fonts for 30 days. The style sheet names the fonts, so their URLs have no fingerprint. An
     /// outdated font does no harm.
     /// </summary>
-    private static Task KeepFonts(HttpContext http, RequestDelegate next)
+    private static Task CacheFonts(HttpContext http, RequestDelegate next)
     {
         if (http.Request.Path.Value?.EndsWith(".woff2", StringComparison.Ordinal) == true)
             http.Response.OnStarting(() =>

@@ -49,7 +49,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     private protected FormErrors PostErrors { get; private set; } = FormErrors.None;
 
     /// <summary>The query parameter that holds <see cref="Stage"/>.</summary>
-    internal const string Again = "again";
+    internal const string StageParameter = "again";
     private IFormCollection? refusedForm;
     private bool hasHandledPost;
     private bool hasLoaded;
@@ -84,8 +84,8 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
             return;
         }
         Viewer = viewer;
-        if (!IsPost && Http.Request.Query.ContainsKey(Again) && SavedForms.Read(Http, viewer.Account) is { } back)
-            (refusedForm, PostErrors) = back;
+        if (!IsPost && Http.Request.Query.ContainsKey(StageParameter) && SavedForms.Read(Http, viewer.Account) is { } savedForm)
+            (refusedForm, PostErrors) = savedForm;
         await LoadAsync();
     }
 
@@ -167,16 +167,16 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     /// Answers a post with the same page and everything typed, at another stage of it. If the form is too long to keep
     /// across a redirect, it is shown without one.
     /// </summary>
-    private protected void ShowAgain(string stage, IFormCollection? form = null, string at = "")
+    private protected void ShowAgain(string stage, IFormCollection? form = null, string fragment = "")
     {
         RepeatedForms.AllowAgain(Http);
         OutboxPosts.MarkRefused(Http);
         if (SavedForms.TrySave(Http, form ?? Posted, Viewer.Account, PostErrors))
-            Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
+            Navigation.NavigateTo(Http.WithQuery(StageParameter, stage) + fragment);
     }
 
     /// <summary>The stage at which the page is shown again after a post. Null if there is no saved form.</summary>
-    private protected string? Stage => refusedForm is null ? null : Http.Request.Query[Again].ToString();
+    private protected string? Stage => refusedForm is null ? null : Http.Request.Query[StageParameter].ToString();
 
     private protected bool IsPost => HttpMethods.IsPost(Http.Request.Method);
 
@@ -191,5 +191,5 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     protected IFormCollection Posted =>
         Http.Request.HasFormContentType ? Http.Request.Form : refusedForm ?? FormCollection.Empty;
 
-    protected string? PostedText(string name) => Posted[name].ToString() is { Length: > 0 } word ? word.Trim() : null;
+    protected string? PostedText(string name) => Posted[name].ToString() is { Length: > 0 } value ? value.Trim() : null;
 }

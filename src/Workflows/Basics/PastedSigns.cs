@@ -54,8 +54,8 @@ public static class PastedSigns
     /// <summary>"5%" is a number. "1. Đồng ý" is an item of a list.</summary>
     private static bool BeginsWithNumber(ReadOnlySpan<char> text)
     {
-        var words = text.TrimStart(" \u00A0");
-        var rest = words.TrimStart("0123456789");
-        return rest.Length < words.Length && rest is not ['.' or ')', ' ', ..];
+        var trimmed = text.TrimStart(" \u00A0");
+        var afterDigits = trimmed.TrimStart("0123456789");
+        return afterDigits.Length < trimmed.Length && afterDigits is not ['.' or ')', ' ', ..];
     }
 }

@@ -12,15 +12,15 @@ public static class Percent
     /// <summary>The same in a language. English has "0.57%".</summary>
     public static string Format(decimal part, decimal whole, Language language)
     {
-        var cut = Cut(part, whole);
-        return Print(cut, cut == decimal.Truncate(cut) ? "#,0" : "#,0.00", language);
+        var percentage = Truncated(part, whole);
+        return Print(percentage, percentage == decimal.Truncate(percentage) ? "#,0" : "#,0.00", language);
     }
 
     /// <summary>
     /// Formats the share of a vote for a paper: 1 of 15 is "6,67 %". It is never rounded up to a whole percent or past a
     /// third, because a share that has missed such a threshold would seem to meet it.
     /// </summary>
-    public static string Rounded(decimal part, decimal whole)
+    public static string FormatRounded(decimal part, decimal whole)
     {
         var rounded = decimal.Round(part * 100 / whole, 2, MidpointRounding.AwayFromZero);
         var passesThird = decimal.Floor(rounded * 3 / 100) > decimal.Floor(part * 3 / whole);
@@ -28,13 +28,13 @@ public static class Percent
     }
 
     /// <summary>Formats with two decimals always, for columns: "50,00 %".</summary>
-    public static string FormatInFull(decimal part, decimal whole) => FormatInFull(part, whole, Language.Vietnamese);
+    public static string FormatWithDecimals(decimal part, decimal whole) => FormatWithDecimals(part, whole, Language.Vietnamese);
 
-    public static string FormatInFull(decimal part, decimal whole, Language language) =>
-        Print(Cut(part, whole), "#,0.00", language);
+    public static string FormatWithDecimals(decimal part, decimal whole, Language language) =>
+        Print(Truncated(part, whole), "#,0.00", language);
 
     /// <summary>Returns the percentage as a number: 0.57. Throws if the whole is zero.</summary>
-    public static decimal Cut(decimal part, decimal whole) => decimal.Truncate(part * 10_000 / whole) / 100;
+    public static decimal Truncated(decimal part, decimal whole) => decimal.Truncate(part * 10_000 / whole) / 100;
 
     private static string Print(decimal percentage, string format, Language language) =>
         percentage.ToString(format, language.NumberFormat()) + language.Say(" %", "%");

@@ -60,7 +60,7 @@ public static class Spelling
     internal static bool IsApostrophe(char sign) => sign is '\'' or '’' or '‘' or 'ʼ' or '`' or '´';
 
     /// <summary>Converts a typed date or number to ASCII characters. Phones and some keyboards write "０５/０２/2026".</summary>
-    public static string Figures(string? typed)
+    public static string NormalizeDigits(string? typed)
     {
         const char First = '\uFF01',
             Last = '\uFF5E';
@@ -82,7 +82,7 @@ public static class Spelling
         };
 
     /// <summary>The beginning of a text, never ending in the middle of a letter.</summary>
-    public static string Cut(string text, int length)
+    public static string Truncate(string text, int length)
     {
         if (text.Length <= length)
             return text;
@@ -99,7 +99,7 @@ public static class Spelling
         var ending = text.Length - length / 4;
         while (ending < text.Length && ContinuesLetter(text[ending]))
             ending++;
-        return $"{Cut(text, length - 1 - (text.Length - ending)).TrimEnd()}…{text[ending..].TrimStart()}";
+        return $"{Truncate(text, length - 1 - (text.Length - ending)).TrimEnd()}…{text[ending..].TrimStart()}";
     }
 
     private static bool ContinuesLetter(char letter) =>

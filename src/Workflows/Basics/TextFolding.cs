@@ -25,7 +25,7 @@ public static class TextFolding
             {
                 if (folded is [.., var before, '-'] && char.IsLetter(before) && char.IsLetter(sign))
                     folded[^1] = ' ';
-                folded.Append(Plain(sign));
+                folded.Append(ToPlainLetter(sign));
             }
         }
         return folded.ToString().TrimEnd();
@@ -35,7 +35,7 @@ public static class TextFolding
         CharUnicodeInfo.GetUnicodeCategory(sign)
             is not (UnicodeCategory.NonSpacingMark or UnicodeCategory.Control or UnicodeCategory.Format);
 
-    private static char Plain(char sign) =>
+    private static char ToPlainLetter(char sign) =>
         Spelling.Normalize(sign) switch
         {
             'đ' or 'Đ' => 'd',

@@ -54,25 +54,25 @@ public static partial class TypedNumber
                 "sau mỗi dấu ngăn hàng nghìn phải có đúng ba chữ số. Đề nghị ghi như 2.500.000 hoặc 2500000.",
                 "each thousands separator must be followed by three digits. Write it like 2,500,000 or 2500000."
             ),
-            NumberProblem.Unclear => isWhole ? AdviceForWhole : Advice,
+            NumberProblem.Unclear => isWhole ? UnclearWholeMessage : UnclearMessage,
             NumberProblem.NotWhole => new("cần một số nguyên, ví dụ 14.", "enter a whole number, e.g. 14."),
         };
 
     /// <summary>The message for a text that could be two different numbers.</summary>
-    public static Text Advice { get; } =
+    public static Text UnclearMessage { get; } =
         new(
             "chưa rõ là số nào, vì dấu có thể ngăn hàng nghìn hoặc phần thập phân. Đề nghị ghi như 2.500.000 hoặc 2,5.",
             "the number is not clear, because its separator could mark thousands or decimals. Write it like 2,500,000 or 2.5."
         );
 
-    private static readonly Text AdviceForWhole = new(
+    private static readonly Text UnclearWholeMessage = new(
         "chưa rõ là số nào, vì dấu có thể ngăn hàng nghìn hoặc phần thập phân. Đề nghị ghi như 2.500.000 hoặc 2500000.",
         "the number is not clear, because its separator could mark thousands or decimals. Write it like 2,500,000 or 2500000."
     );
 
     private static (decimal? Number, NumberProblem? Problem) Parse(string typed, Language language, bool isWhole)
     {
-        var text = Spelling.Figures(typed);
+        var text = Spelling.NormalizeDigits(typed);
         var found = Parts().Match(text);
         if (!found.Success)
             return (null, SeparatedDigits().IsMatch(text) ? NumberProblem.WrongGroups : NumberProblem.NotANumber);

@@ -9,17 +9,17 @@ public static class Allowance
     /// <param name="order">the order in which small groups are merged; groups that are not listed follow by name</param>
     public static int Compute(CapRule cap, IReadOnlyDictionary<string, int> sizes, IReadOnlyList<string> order)
     {
-        int[] ordered =
+        int[] orderedSizes =
         [
             .. sizes
                 .Where(group => group.Value > 0)
-                .OrderBy(group => Place(group.Key))
+                .OrderBy(group => PositionOf(group.Key))
                 .ThenBy(group => group.Key, StringComparer.Ordinal)
                 .Select(group => group.Value),
         ];
-        return cap.Together(ordered).Sum(joined => cap.Allowed(joined.Sum(number => ordered[number])));
+        return cap.MergeSmallGroups(orderedSizes).Sum(mergedGroups => cap.Allowed(mergedGroups.Sum(groupIndex => orderedSizes[groupIndex])));
 
-        int Place(string group) =>
+        int PositionOf(string group) =>
             order.Index().FirstOrDefault(indexed => indexed.Item == group, (Index: int.MaxValue, Item: group)).Index;
     }
 }

@@ -74,7 +74,7 @@ public sealed record Campaign
     public Term? Until { get; init; }
 
     /// <summary>Whether a milestone or a result applies to the cases of a procedure.</summary>
-    public static bool IsOf(string? of, string procedure) => of is null || of == procedure;
+    public static bool AppliesTo(string? onlyForProcedure, string procedure) => onlyForProcedure is null || onlyForProcedure == procedure;
 
     /// <summary>The fields of the requested answers. They are stored with each sub-case and passed to the launching case at the end.</summary>
     public ImmutableArray<UnitColumn> Told { get; init; } = [];

@@ -48,15 +48,15 @@ public sealed record CampaignCounts
 
 /// <summary>One answer, as its sub-case reports it.</summary>
 /// <param name="Who">the person or organisation that was asked</param>
-/// <param name="Said">the values by field; <see cref="Answer"/> is the outcome</param>
+/// <param name="Said">the values by field; <see cref="AnswerKey"/> is the outcome</param>
 public sealed record GivenAnswer(string Who, JsonElement Said)
 {
     /// <summary>The maximum number of answers that are kept in full in the case that asked.</summary>
     public const int MaxKeptAnswers = 1_000;
-    public const string Answer = "answer",
-        By = "who",
-        AtOrganisation = "organisation",
-        ByMember = "member";
+    public const string AnswerKey = "answer",
+        WhoKey = "who",
+        OrganisationKey = "organisation",
+        MemberKey = "member";
 
     /// <summary>The organisation that was asked; null if a member was asked.</summary>
     public OrganisationId? Organisation { get; init; }
@@ -65,11 +65,11 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
     /// <summary>Adds the answers, their counts and their sums to the counts of the scope.</summary>
     public static CampaignCounts Add(CampaignCounts counts, IReadOnlyCollection<GivenAnswer> answers)
     {
-        var withOutcome = answers.Where(answer => Value.TextAt(answer.Said, Answer) is not null).ToArray();
+        var withOutcome = answers.Where(answer => Value.TextAt(answer.Said, AnswerKey) is not null).ToArray();
         return counts with
         {
             Count = withOutcome
-                .GroupBy(answer => Value.TextAt(answer.Said, Answer)!)
+                .GroupBy(answer => Value.TextAt(answer.Said, AnswerKey)!)
                 .ToImmutableSortedDictionary(group => group.Key, group => group.Count()),
             Sum = answers
                 .SelectMany(answer => answer.Said.EnumerateObject())
@@ -84,11 +84,11 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
     {
         get
         {
-            var row = new JsonObject { [By] = Who };
+            var row = new JsonObject { [WhoKey] = Who };
             if (Organisation is { } organisation)
-                row[AtOrganisation] = organisation.Value;
+                row[OrganisationKey] = organisation.Value;
             if (Member is { } member)
-                row[ByMember] = member.Value;
+                row[MemberKey] = member.Value;
             foreach (var property in Said.EnumerateObject())
                 row[property.Name] = JsonNode.Parse(property.Value.GetRawText());
             return JsonSerializer.SerializeToElement(row);

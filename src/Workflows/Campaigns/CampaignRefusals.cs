@@ -25,35 +25,35 @@ public static class CampaignRefusals
         );
 
     /// <summary>The code of <see cref="Covered"/>.</summary>
-    public const string IsCovered = "covered-by-campaign";
+    public const string CoveredCode = "covered-by-campaign";
 
     public static Refusal Covered(string campaign, string launcher, DateOnly on) =>
         new(
-            IsCovered,
+            CoveredCode,
             $"{launcher} đã phát động “{campaign}” ngày {on.Print()}. Đơn vị làm theo đợt đó, không phải mở thêm.",
             $"{launcher} launched “{campaign}” on {on.Print()}. It covers this unit, so no other campaign is needed."
         );
 
-    public static Refusal Order(Text lower, Text higher) =>
+    public static Refusal MilestonesOutOfOrder(Text earlier, Text later) =>
         new(
             "milestones-order",
-            $"Hạn của {lower.Vi.LowerFirst()} phải trước hạn của {higher.Vi.LowerFirst()}.",
-            $"The deadline for {lower.En} must be before the deadline for {higher.En}."
+            $"Hạn của {earlier.Vi.LowerFirst()} phải trước hạn của {later.Vi.LowerFirst()}.",
+            $"The deadline for {earlier.En} must be before the deadline for {later.En}."
         );
 
-    public static Refusal SummedUp(DateOnly on) =>
+    public static Refusal ConsultationClosed(DateOnly on) =>
         new("summed-up", $"Đợt lấy ý kiến đã tổng hợp ngày {on.Print()}.", $"The consultation closed on {on.Print()}.");
 
     public static Refusal RequestClosed(DateOnly on) =>
         new("summed-up", $"Yêu cầu này đã đóng ngày {on.Print()}.", $"This request was closed on {on.Print()}.");
 
-    public static Text Done(string name, DateOnly on) =>
+    public static Text AlreadyFinished(string name, DateOnly on) =>
         new(
             $"{name} đã hoàn thành ngày {on.Print()}, không đưa ra khỏi phạm vi được.",
             $"{name} finished on {on.Print()} and cannot be removed from the campaign."
         );
 
-    public static Text InScope(string name) =>
+    public static Text AlreadyInScope(string name) =>
         new($"{name} đã có trong phạm vi của đợt.", $"{name} is already included in the campaign.");
 
     public static readonly Text OutsideUnit = new(

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Campaigns;
 
 /// <summary>A case's own values, overlaid with the values that its campaign was launched with.</summary>
-public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, JsonElement> given) : IValues
+public sealed class GivenValues(IValues caseValues, ImmutableSortedDictionary<string, JsonElement> given) : IValues
 {
     // thousands of cases are given the same instance, and each reads it a dozen times
     private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Cache =
@@ -17,35 +17,35 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
     internal static Value? GetValue(ImmutableSortedDictionary<string, JsonElement>? given, string path) =>
         given is null or { IsEmpty: true } ? null : Cache.Get(given).GetValueOrDefault(path);
 
-    public Value GetValue(string path) => GetValue(given, path) ?? own.GetValue(path);
+    public Value GetValue(string path) => GetValue(given, path) ?? caseValues.GetValue(path);
 
-    public Value Rule(string id) => own.Rule(id);
+    public Value Rule(string id) => caseValues.Rule(id);
 
-    public Text RuleInWords(string id) => own.RuleInWords(id);
+    public Text RuleInWords(string id) => caseValues.RuleInWords(id);
 
-    public Text? NameOf(string path) => own.NameOf(path);
+    public Text? NameOf(string path) => caseValues.NameOf(path);
 
-    public Text Describe(string path, Value value) => own.Describe(path, value);
+    public Text Describe(string path, Value value) => caseValues.Describe(path, value);
 
-    public DateOnly AddWorkingDays(DateOnly from, int days) => own.AddWorkingDays(from, days);
+    public DateOnly AddWorkingDays(DateOnly from, int days) => caseValues.AddWorkingDays(from, days);
 
-    public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => own.LastWorkingDayOnOrBefore(day);
+    public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => caseValues.LastWorkingDayOnOrBefore(day);
 
-    public IEnumerable<IValues> MembersOf(Value? organisations) => own.MembersOf(organisations);
+    public IEnumerable<IValues> MembersOf(Value? organisations) => caseValues.MembersOf(organisations);
 
-    public Running.CaseTally? Tally(string procedure, DateOnly since) => own.Tally(procedure, since);
+    public Running.CaseTally? Tally(string procedure, DateOnly since) => caseValues.Tally(procedure, since);
 
     public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
-        own.KeptRecords(kind, member, keeper);
+        caseValues.KeptRecords(kind, member, keeper);
 
-    public bool IsWithin(int organisation, int other) => own.IsWithin(organisation, other);
+    public bool IsWithin(int organisation, int other) => caseValues.IsWithin(organisation, other);
 
     public Value Latest(ImmutableArray<string> paths) =>
         paths.Any(given.ContainsKey)
             ? paths.Reverse().Select(GetValue).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty
-            : own.Latest(paths);
+            : caseValues.Latest(paths);
 
-    public IValues InRow(ObjectValue row) => new GivenValues(own.InRow(row), given);
+    public IValues InRow(ObjectValue row) => new GivenValues(caseValues.InRow(row), given);
 
     internal static bool AreSame(
         ImmutableSortedDictionary<string, JsonElement>? first,

@@ -49,13 +49,13 @@ internal static class Launch
             NameOf(@case) ?? $"{label.Vi} {@case.Number}",
             campaign.On?.Evaluate(values).Day ?? today,
             GivenValues.Collect(references, path => IsResolvedBySubCase(campaign, path, facts), values),
-            [.. campaign.Opens.Select(opens => ValuesOf(opens.Data, values))],
+            [.. campaign.Opens.Select(opens => EvaluateAll(opens.Data, values))],
             [.. campaign.Opens.SelectMany((opens, index) => RowsOf(opens, index, values, facts, today))]
         )
         {
             Period = @case.Occasion?.Period,
             Noted = campaign.Noted is { } noted
-                ? new ExclusionNote(noted.Record, ValuesOf(noted.Values, values), noted.Reason)
+                ? new ExclusionNote(noted.Record, EvaluateAll(noted.Values, values), noted.Reason)
                 : null,
         };
     }
@@ -80,13 +80,13 @@ internal static class Launch
     /// Returns a refusal if two neighbouring milestones are out of order, else null. Milestones with the same due term
     /// count as one limit.
     /// </summary>
-    public static Refusal? CheckOrder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> days) =>
-        days.Zip(days.Skip(1))
+    public static Refusal? CheckOrder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> dueDates) =>
+        dueDates.Zip(dueDates.Skip(1))
             .FirstOrDefault(pair =>
                 pair.First.Due >= pair.Second.Due && pair.First.Milestone.Due != pair.Second.Milestone.Due
             )
-            is { First.Milestone: { } lower, Second.Milestone: { } higher }
-            ? CampaignRefusals.Order(lower.Label, higher.Label)
+            is { First.Milestone: { } earlier, Second.Milestone: { } later }
+            ? CampaignRefusals.MilestonesOutOfOrder(earlier.Label, later.Label)
             : null;
 
     /// <summary>Returns the name that somebody gave the case: the first non-empty field "name" in its forms.</summary>
@@ -107,7 +107,7 @@ internal static class Launch
     }
 
     /// <summary>Evaluates the terms and returns their values by name. Empty values are left out.</summary>
-    internal static JsonElement ValuesOf(ImmutableSortedDictionary<string, Term> terms, IValues values) =>
+    internal static JsonElement EvaluateAll(ImmutableSortedDictionary<string, Term> terms, IValues values) =>
         JsonSerializer.SerializeToElement(
             terms
                 .Select(field => (field.Key, Value: field.Value.Evaluate(values).ToJson()))
@@ -130,11 +130,11 @@ internal static class Launch
                 ? new PersonId((int)id)
                 : (PersonId?)null;
             var organisation =
-                Value.GetValue(row.Json, "organisation").Number is { } at ? new OrganisationId((int)at)
+                Value.GetValue(row.Json, "organisation").Number is { } organisationId ? new OrganisationId((int)organisationId)
                 : person is { } member ? facts.Member(member, today)?.Cell
                 : null;
             if (organisation is { } place)
-                yield return new LaunchedRow(index, number + 1, place, person, ValuesOf(opens.Data, values.InRow(row)));
+                yield return new LaunchedRow(index, number + 1, place, person, EvaluateAll(opens.Data, values.InRow(row)));
         }
     }
 }

@@ -35,7 +35,7 @@ public sealed record SubCaseProgress(
 )
 {
     /// <summary>The progress of a sub-case for which nothing is counted yet.</summary>
-    internal static readonly SubCaseProgress Begun = new([]);
+    internal static readonly SubCaseProgress Empty = new([]);
 
     /// <summary>The structure conditions that it meets, as a <see cref="StructureMark"/>; 0 if it is not done.</summary>
     public int Structure { get; init; }

@@ -9,23 +9,23 @@ namespace Procedures.Campaigns;
 internal static class SubCaseMeter
 {
     /// <param name="before">what the campaign has counted so far</param>
-    /// <param name="secret">steps of the sub-case that are restricted</param>
-    /// <param name="completed">the step that has just been completed; null: none was</param>
+    /// <param name="restrictedSteps">steps of the sub-case that are restricted</param>
+    /// <param name="completedStep">the step that has just been completed; null: none was</param>
     public static SubCaseProgress Measure(
         Campaign campaign,
         CaseState @case,
         SubCaseProgress? before,
-        ImmutableHashSet<string> secret,
+        ImmutableHashSet<string> restrictedSteps,
         IValues values,
-        string? completed
+        string? completedStep
     )
     {
-        var closing = ClosingReasons.Find(@case);
+        var closingReason = ClosingReasons.Find(@case);
         var answer = campaign.CollectsAnswers ? RequestAnswer.FromCase(@case) : null;
         var meetsGoal = answer?.IsSent
             ?? (campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished);
         // Bulk closing does not make a case done, but a case that was already done stays done.
-        var done = closing is null ? meetsGoal : before?.Done is not null;
+        var isDone = closingReason is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =
         [
             .. campaign.Milestones.Select(milestone =>
@@ -34,71 +34,71 @@ internal static class SubCaseMeter
         ];
         return new SubCaseProgress(
             days.All(day => day == default) ? [] : days,
-            done ? before?.Done ?? @case.ClosedAt?.Day ?? @case.EventDate : null,
+            isDone ? before?.Done ?? @case.ClosedAt?.Day ?? @case.EventDate : null,
             Result()
         )
         {
-            Structure = done
+            Structure = isDone
                 ? StructureMark.Compute(campaign.Structure, Holds, people =>
-                    ReadsSecret(people.References) ? 0 : people.Evaluate(values).Whole ?? 0
+                    ReadsRestricted(people.References) ? 0 : people.Evaluate(values).Whole ?? 0
                 )
                 : 0,
-            UndoneBy = done ? null : UndoneBy(),
+            UndoneBy = isDone ? null : UndoneBy(),
             Shown = campaign is { Table: null, Told.IsEmpty: true }
                 ? answer?.ToShown()
-                : Shown(
+                : ColumnValuesOf(
                     [.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told],
-                    path => IsSecret(path) ? Value.Empty : values.GetValue(path)
+                    path => IsRestricted(path) ? Value.Empty : values.GetValue(path)
                 ),
         };
 
         bool Applies(Milestone milestone) =>
-            Campaign.IsOf(milestone.Of, @case.Procedure)
-            && !RevealsSecret(milestone)
+            Campaign.AppliesTo(milestone.Of, @case.Procedure)
+            && !RevealsRestricted(milestone)
             && (milestone.When is null || Holds(milestone.When))
             && (milestone.Unless is null || !Holds(milestone.Unless));
 
-        bool RevealsSecret(Milestone milestone) =>
-            !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || ReadsSecret(milestone.Due?.References ?? []));
+        bool RevealsRestricted(Milestone milestone) =>
+            !restrictedSteps.IsEmpty && (milestone.Reached.Any(IsRestricted) || ReadsRestricted(milestone.Due?.References ?? []));
 
         string? UndoneBy()
         {
             if (before?.Done is null)
                 return before?.UndoneBy;
-            return completed is not null && !IsSecret(completed) ? completed : null;
+            return completedStep is not null && !IsRestricted(completedStep) ? completedStep : null;
         }
 
         string? Result()
         {
-            if (closing is not null)
-                return done ? before!.Result : closing;
+            if (closingReason is not null)
+                return isDone ? before!.Result : closingReason;
             if (campaign.Results.IsEmpty)
                 return @case.Outcome;
             var result = campaign.Results.FirstOrDefault(candidate =>
-                Campaign.IsOf(candidate.Of, @case.Procedure) && Holds(candidate.When)
+                Campaign.AppliesTo(candidate.Of, @case.Procedure) && Holds(candidate.When)
             );
             return result is null ? null : ResultKey.Create(result.Id, Group());
         }
 
         string? Group() =>
-            campaign.Group is { } group && !ReadsSecret(group.References) ? group.Evaluate(values).Print() : null;
+            campaign.Group is { } group && !ReadsRestricted(group.References) ? group.Evaluate(values).Print() : null;
 
-        bool IsSecret(string path) =>
-            !secret.IsEmpty
-            && secret.Contains(
+        bool IsRestricted(string path) =>
+            !restrictedSteps.IsEmpty
+            && restrictedSteps.Contains(
                 (
                     path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path
                 ).Split('.')[0]
             );
-        bool ReadsSecret(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
-        bool Holds(Condition test) => (secret.IsEmpty || !ReadsSecret(test.References)) && test.Holds(values);
+        bool ReadsRestricted(IEnumerable<Reference> references) => references.Any(reference => IsRestricted(reference.Name));
+        bool Holds(Condition test) => (restrictedSteps.IsEmpty || !ReadsRestricted(test.References)) && test.Holds(values);
     }
 
-    private static JsonElement? Shown(ImmutableArray<UnitColumn> columns, Func<string, Value> at)
+    private static JsonElement? ColumnValuesOf(ImmutableArray<UnitColumn> columns, Func<string, Value> valueAt)
     {
         var shown = new JsonObject();
         foreach (var column in columns)
-            if (at(column.Of) is { YesNo: not false } value && value.ToJson() is { } json)
+            if (valueAt(column.Of) is { YesNo: not false } value && value.ToJson() is { } json)
                 shown[column.Id] = json;
         return shown.Count == 0 ? null : JsonSerializer.SerializeToElement(shown, CaseJson.Options);
     }

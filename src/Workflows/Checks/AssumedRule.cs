@@ -6,7 +6,7 @@ namespace Procedures.Checks;
 /// <summary>Finds a rule whose current value is our own assumption. Nobody has confirmed it, but it will decide cases.</summary>
 internal sealed class AssumedRule() : WarningCheck("assumed-rule")
 {
-    internal override bool IsAboutOffice => true;
+    internal override bool IsAboutOfficeData => true;
 
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         UnknownRule

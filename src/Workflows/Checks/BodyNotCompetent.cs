@@ -28,7 +28,7 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
             yield break;
         }
         foreach (var (node, use) in graph.Uses)
-            if (use is BodyUse { Of: var body } && !HasPart(body))
+            if (use is BodyUse { Of: var body } && !ProposesOrDecides(body))
                 yield return Error(
                     node.Id,
                     use.Path,
@@ -39,7 +39,7 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                 );
             else if (
                 use is MatterUse { Of: { CompetentAs: null } voters }
-                && HasPart(voters)
+                && ProposesOrDecides(voters)
                 && !parties.Any(row => row.IsByGrade && row.Bodies.Contains((voters.Of ?? Places.Cell, voters.Kind)))
             )
                 yield return Error(
@@ -56,7 +56,7 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                     $"{DescribePlace(node).En} issues a decision, but can be reached without a successful vote by the competent body."
                 );
 
-        bool HasPart(VotingBody body) =>
+        bool ProposesOrDecides(VotingBody body) =>
             body
                 is not {
                     Kind: VotingBody.FullCommittee or VotingBody.StandingCommittee or VotingBody.InspectionCommission,
@@ -72,9 +72,9 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
         || graph.Papers.Any(entry => entry.Paper.Issuer is Places.Proposer or Places.Decider);
 
     /// <summary>Checks whether every path from the start to the paper passes a successful vote of the deciding body.</summary>
-    private static bool IsDecided(WorkflowGraph graph, string paper)
+    private static bool IsDecided(WorkflowGraph graph, string issuingStep)
     {
-        return !Reach.Search([graph.Definition.First], NextWithoutDecision).Contains(paper);
+        return !Reach.Search([graph.Definition.First], NextWithoutDecision).Contains(issuingStep);
 
         IEnumerable<string> NextWithoutDecision(string node) =>
             graph.Definition[node] is HumanStep { DecidesWith: { } outcome }

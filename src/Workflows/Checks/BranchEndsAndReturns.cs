@@ -13,10 +13,10 @@ internal sealed class BranchEndsAndReturns() : WarningCheck("branch-ends-and-ret
     {
         var map = graph.Definition.Map;
         var forks = graph.Definition.Forks;
-        foreach (var fork in graph.Definition.Nodes.Keys.Where(forks.Opens))
+        foreach (var fork in graph.Definition.Nodes.Keys.Where(forks.OpensScope))
         foreach (var branch in map.Onward(fork).Distinct())
         {
-            var inside = forks.Within(fork, branch);
+            var inside = forks.NodesOfBranch(fork, branch);
             if (!inside.Any(node => graph.Definition[node] is EndNode))
                 continue;
             foreach (var step in inside.Select(node => graph.Definition[node]).OfType<HumanStep>())

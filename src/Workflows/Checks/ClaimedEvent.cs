@@ -24,7 +24,7 @@ internal sealed class ClaimedEvent() : WarningCheck("claimed-event")
         {
             { Wording: { } wording } => ("wording.text", EventClaims.Find(wording.Body)),
             { Html: { } html } => ("html", ClaimsOf(PaperTemplate.Read(html), facts, [])),
-            _ => ("template", ClaimsOf(paper.Template ?? TemplateTexts.Plain, facts, [])),
+            _ => ("template", ClaimsOf(paper.Template ?? TemplateTexts.DefaultTemplate, facts, [])),
         };
 
     private static string[] ClaimsOf(string name, CheckFacts facts, HashSet<string> seen) =>

@@ -13,18 +13,18 @@ internal sealed class ClosesBeforeOpening() : ErrorCheck("closes-before-opening"
         foreach (var (index, opening) in graph.Definition.Start.Openings.Index())
         {
             var values = new SampleValues(graph.Facts, today, null, null);
-            values = new(graph.Facts, today, opening.Every?.On(today, values), null);
+            values = new(graph.Facts, today, opening.Every?.PeriodOn(today, values), null);
             values = new(graph.Facts, today, values.Period, opening.Planned?.Evaluate(values).Day);
             if (
-                opening.Closes?.Evaluate(values).Day is { } closes
-                && opening.On.Evaluate(values).Day is { } on
-                && closes < on
+                opening.Closes?.Evaluate(values).Day is { } closesOn
+                && opening.On.Evaluate(values).Day is { } opensOn
+                && closesOn < opensOn
             )
                 yield return Error(
                     null,
                     $"start.openings[#{index}].closes",
-                    $"Hồ sơ mở ngày {on.Print()} nhưng chỉ nhập được đến {closes.Print()}.",
-                    $"The case opens on {on.Print()}, but the last date for entry is {closes.Print()}."
+                    $"Hồ sơ mở ngày {opensOn.Print()} nhưng chỉ nhập được đến {closesOn.Print()}.",
+                    $"The case opens on {opensOn.Print()}, but the last date for entry is {closesOn.Print()}."
                 );
         }
     }

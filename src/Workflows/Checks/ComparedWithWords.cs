@@ -20,19 +20,19 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                     is not {
                         Field: PathTerm { Path: var path },
                         Operator: Operator.Is or Operator.IsNot or Operator.In or Operator.NotIn,
-                        Value: LiteralTerm { Json: var fixedWords }
+                        Value: LiteralTerm { Json: var literal }
                     }
-                || WordsIn(fixedWords) is not { IsEmpty: false } words
+                || StringsIn(literal) is not { IsEmpty: false } fixedValues
             )
                 continue;
             if (OutcomesOf(graph.Definition, mention.Node, path) is { } outcomes)
             {
-                foreach (var word in words.Where(word => !outcomes.Contains(word)))
+                foreach (var fixedValue in fixedValues.Where(fixedValue => !outcomes.Contains(fixedValue)))
                     yield return Error(
                         mention.Node,
                         mention.Path,
-                        $"{DescribePlace(graph, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
-                        $"{DescribePlace(graph, mention.Node).En}: the condition refers to the outcome “{word}”, which "
+                        $"{DescribePlace(graph, mention.Node).Vi}: điều kiện hỏi kết quả “{fixedValue}”, nhưng không có kết quả này.",
+                        $"{DescribePlace(graph, mention.Node).En}: the condition refers to the outcome “{fixedValue}”, which "
                             + "does not exist."
                     );
                 continue;
@@ -43,27 +43,27 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                 yield return Warning(
                     mention.Node,
                     mention.Path,
-                    $"{DescribePlace(graph, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
+                    $"{DescribePlace(graph, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{fixedValues[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
                     $"{DescribePlace(graph, mention.Node).En}: “{field.Label.En}” is a free-text field, so the "
-                        + $"condition is met only if the user types exactly “{words[0]}”. Change it to a "
+                        + $"condition is met only if the user types exactly “{fixedValues[0]}”. Change it to a "
                         + "single-choice field."
                 );
             else if (field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: false })
-                foreach (var word in words.Where(word => field.Options.All(option => option.Id != word)))
+                foreach (var fixedValue in fixedValues.Where(fixedValue => field.Options.All(option => option.Id != fixedValue)))
                     yield return Error(
                         mention.Node,
                         mention.Path,
-                        $"{DescribePlace(graph, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.",
-                        $"{DescribePlace(graph, mention.Node).En}: “{field.Label.En}” has no option “{word}”."
+                        $"{DescribePlace(graph, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{fixedValue}”.",
+                        $"{DescribePlace(graph, mention.Node).En}: “{field.Label.En}” has no option “{fixedValue}”."
                     );
         }
     }
 
-    private static ImmutableArray<string> WordsIn(JsonElement json) =>
+    private static ImmutableArray<string> StringsIn(JsonElement json) =>
         json.ValueKind switch
         {
             JsonValueKind.String => json.GetString() is { Length: > 0 } word ? [word] : [],
-            JsonValueKind.Array => [.. json.EnumerateArray().SelectMany(item => WordsIn(item))],
+            JsonValueKind.Array => [.. json.EnumerateArray().SelectMany(item => StringsIn(item))],
             _ => [],
         };
 

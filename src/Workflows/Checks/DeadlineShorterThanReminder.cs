@@ -23,8 +23,8 @@ internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-sho
             var early = schedule
                 .Rungs.Where(reminder => reminder.Offset < 0)
                 .Select(reminder => new Duration(-reminder.Offset, reminder.Unit))
-                .Where(before => WorkingDays.Count(before) >= WorkingDays.Count(allowed))
-                .MinBy(WorkingDays.Count);
+                .Where(before => WorkingDays.Estimate(before) >= WorkingDays.Estimate(allowed))
+                .MinBy(WorkingDays.Estimate);
             if (early is null)
                 continue;
             yield return Warning(
@@ -40,5 +40,5 @@ internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-sho
     private static Duration? ShortestOf(WorkflowGraph graph, StepDeadline deadline) =>
         deadline.Lasts.IsEmpty
             ? (graph.Facts.Rule(deadline.Rule)?.Content as DurationRule)?.Duration
-            : deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Count);
+            : deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Estimate);
 }

@@ -17,7 +17,7 @@ public abstract class DefinitionCheck
     /// <summary>
     /// True if the check is about the office's data, such as vacant posts. Editing the workflow cannot fix that.
     /// </summary>
-    internal virtual bool IsAboutOffice => false;
+    internal virtual bool IsAboutOfficeData => false;
 
     /// <summary>Returns all problems of this kind. Never throws for a definition that could be read, however broken it is.</summary>
     public abstract IEnumerable<DefinitionProblem> Find(WorkflowGraph graph);

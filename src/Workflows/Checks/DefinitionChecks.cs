@@ -80,7 +80,7 @@ public static class DefinitionChecks
 
     /// <summary>Only what an edit of the workflow can fix. Vacant posts and assumed rule values belong to the office.</summary>
     public static ImmutableArray<DefinitionProblem> Defects(WorkflowDocument document, CheckFacts facts) =>
-        Run(document, facts, All.Where(check => !check.IsAboutOffice));
+        Run(document, facts, All.Where(check => !check.IsAboutOfficeData));
 
     /// <summary>Only the papers whose templates do not fit the workflow.</summary>
     public static ImmutableArray<DefinitionProblem> TemplateErrors(WorkflowDocument document, CheckFacts facts) =>
@@ -96,13 +96,13 @@ public static class DefinitionChecks
         IEnumerable<DefinitionCheck> checks
     )
     {
-        if (Elsa2.Wrote(document))
-            return [new("", Elsa2.Sentence, Severity.Error) { Check = new Unreadable().Id }];
+        if (Elsa2.IsElsa2File(document))
+            return [new("", Elsa2.UnsupportedMessage, Severity.Error) { Check = new Unreadable().Id }];
         var graph = new WorkflowGraph(document, facts);
         var paths = new JsonPaths(document);
         // Other checks expand named terms (expressions), so they run only if no term is circular or too large.
-        DefinitionProblem[] endless = [.. new EndlessTerm().Find(graph)];
-        var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(graph));
+        DefinitionProblem[] termProblems = [.. new EndlessTerm().Find(graph)];
+        var problems = termProblems.Length > 0 ? termProblems : checks.SelectMany(check => check.Find(graph));
         return
         [
             .. problems

@@ -14,10 +14,10 @@ internal sealed class DuplicateIds() : ErrorCheck("duplicate-ids")
         var definition = graph.Definition;
         return
         [
-            .. Duplicates(null, "dossier", definition.Dossier.Select(line => line.Code)),
-            .. Duplicates(null, "spans", definition.Spans.Select(span => span.Id)),
+            .. FindDuplicates(null, "dossier", definition.Dossier.Select(line => line.Code)),
+            .. FindDuplicates(null, "spans", definition.Spans.Select(span => span.Id)),
             // Several interrupts of a command may share an id. The first one that fits is used, and paths use the same name for all.
-            .. Duplicates(
+            .. FindDuplicates(
                 null,
                 "interrupts",
                 definition.Nodes.Keys.Concat(definition.Interrupts.Select(interrupt => interrupt.Id).Distinct())
@@ -25,31 +25,31 @@ internal sealed class DuplicateIds() : ErrorCheck("duplicate-ids")
             .. graph.Steps.SelectMany(step =>
                 (IEnumerable<DefinitionProblem>)
                     [
-                        .. Duplicates(step.Id, "outcomes", step.Outcomes.Select(outcome => outcome.Id)),
-                        .. Duplicates(step.Id, "checks", step.Checks.Select(check => check.Id)),
-                        .. DuplicateFields(step.Id, "fields", step.Fields),
+                        .. FindDuplicates(step.Id, "outcomes", step.Outcomes.Select(outcome => outcome.Id)),
+                        .. FindDuplicates(step.Id, "checks", step.Checks.Select(check => check.Id)),
+                        .. FindDuplicateFields(step.Id, "fields", step.Fields),
                     ]
             ),
             .. definition
                 .Nodes.Values.OfType<FlowSwitch>()
                 .SelectMany(node =>
-                    Duplicates(node.Id, "cases", node.Cases.Select(branch => branch.Port).Append(FlowSwitch.Default))
+                    FindDuplicates(node.Id, "cases", node.Cases.Select(branch => branch.Port).Append(FlowSwitch.Default))
                 ),
             .. definition
                 .Nodes.Values.OfType<FlowFork>()
-                .SelectMany(node => Duplicates(node.Id, "branches", node.Branches)),
+                .SelectMany(node => FindDuplicates(node.Id, "branches", node.Branches)),
         ];
     }
 
-    private IEnumerable<DefinitionProblem> DuplicateFields(string node, string path, IEnumerable<Field> fields) =>
-        Duplicates(node, path, fields.Select(field => field.Id))
+    private IEnumerable<DefinitionProblem> FindDuplicateFields(string node, string path, IEnumerable<Field> fields) =>
+        FindDuplicates(node, path, fields.Select(field => field.Id))
             .Concat(
                 fields.SelectMany(field =>
-                    field.Fields.IsEmpty ? [] : DuplicateFields(node, $"{path}[{field.Id}].fields", field.Fields)
+                    field.Fields.IsEmpty ? [] : FindDuplicateFields(node, $"{path}[{field.Id}].fields", field.Fields)
                 )
             );
 
-    private IEnumerable<DefinitionProblem> Duplicates(string? node, string path, IEnumerable<string> ids) =>
+    private IEnumerable<DefinitionProblem> FindDuplicates(string? node, string path, IEnumerable<string> ids) =>
         ids.GroupBy(id => id)
             .Where(group => group.Count() > 1)
             .Select(group =>

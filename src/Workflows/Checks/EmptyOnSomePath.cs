@@ -22,12 +22,12 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
                 yield return Warning(
                     node.Id,
                     path,
-                    $"{DescribePlace(node).Vi}: “{Label(graph.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
-                    $"{DescribePlace(node).En}: “{Label(graph.Definition, name).En}” will be blank in the email if the "
+                    $"{DescribePlace(node).Vi}: “{LabelOf(graph.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
+                    $"{DescribePlace(node).En}: “{LabelOf(graph.Definition, name).En}” will be blank in the email if the "
                         + $"case skips “{step.En}” or no value is entered there."
                 );
         foreach (
-            var problem in graph.Schedules.SelectMany(schedule => FieldsOfUnfinishedStep(graph.Definition, schedule))
+            var problem in graph.Schedules.SelectMany(schedule => CheckFieldsOfOpenStep(graph.Definition, schedule))
         )
             yield return problem;
     }
@@ -48,11 +48,11 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
     /// Reports a reminder that uses a field of its own step. The form is still open when it is sent, so the field is
     /// empty.
     /// </summary>
-    private IEnumerable<DefinitionProblem> FieldsOfUnfinishedStep(Definition definition, InlineSchedule schedule) =>
+    private IEnumerable<DefinitionProblem> CheckFieldsOfOpenStep(Definition definition, InlineSchedule schedule) =>
         from mention in schedule.Mentions
         from reference in mention.References
         where !reference.IsRule && reference.Name.Split('.')[0] == schedule.Node
-        let label = Label(definition, reference.Name)
+        let label = LabelOf(definition, reference.Name)
         select Warning(
             schedule.Node,
             mention.Path,
@@ -67,7 +67,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
         string path,
         Dictionary<string, IReadOnlySet<string>> reachableCache
     ) =>
-        Sources(graph.Definition, Terms(graph.Definition, path, []))
+        SourcesOf(graph.Definition, RequiredPathGroups(graph.Definition, path, []))
             .FirstOrDefault(sources => CanBeSkipped(graph, node, sources, reachableCache))
             is { IsDefaultOrEmpty: false } missed
             ? graph.Definition[missed[0].Step].Label
@@ -80,7 +80,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
     /// Returns groups of paths. At least one path of each group must have a value.
     /// A term needs all its inputs, except that the latest of several values needs only one.
     /// </summary>
-    private static IEnumerable<ImmutableArray<string>> Terms(
+    private static IEnumerable<ImmutableArray<string>> RequiredPathGroups(
         Definition definition,
         string path,
         ImmutableHashSet<string> visited
@@ -93,15 +93,15 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
             ];
         return visited.Contains(path) || !definition.Terms.TryGetValue(path["terms.".Length..], out var term)
             ? []
-            : Of(term);
+            : GroupsOf(term);
 
-        IEnumerable<ImmutableArray<string>> Of(Term term) =>
+        IEnumerable<ImmutableArray<string>> GroupsOf(Term term) =>
             term switch
             {
-                PathTerm pathTerm => Terms(definition, pathTerm.Path, visited.Add(path)),
+                PathTerm pathTerm => RequiredPathGroups(definition, pathTerm.Path, visited.Add(path)),
                 LatestTerm latest => [latest.Paths],
                 Least or Greatest => [],
-                ComputedTerm computed => computed.Parts.SelectMany(Of),
+                ComputedTerm computed => computed.Parts.SelectMany(GroupsOf),
                 _ => [],
             };
     }
@@ -110,16 +110,16 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
     /// Returns the steps that fill the paths.
     /// Values that nobody types (the register, the case) are left out, because they do not depend on the route that the case took.
     /// </summary>
-    private static IEnumerable<ImmutableArray<ValueSource>> Sources(
+    private static IEnumerable<ImmutableArray<ValueSource>> SourcesOf(
         Definition definition,
-        IEnumerable<ImmutableArray<string>> terms
+        IEnumerable<ImmutableArray<string>> pathGroups
     ) =>
-        terms
-            .Select(paths => paths.Select(path => Source(definition, path)).ToArray())
+        pathGroups
+            .Select(paths => paths.Select(path => SourceOf(definition, path)).ToArray())
             .Where(found => found.All(filled => filled is not null))
             .Select(found => found.Select(filled => filled!.Value).ToImmutableArray());
 
-    private static ValueSource? Source(Definition definition, string path)
+    private static ValueSource? SourceOf(Definition definition, string path)
     {
         if (path.Split('.') is not [var head, var fieldId, ..])
             return null;
@@ -174,10 +174,10 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
         bool Holds(Condition? condition, bool otherwise) =>
             condition is null
                 ? otherwise
-                : HumanStep.IsOfOutcome(condition) && condition.Holds(new FormValues(step, outcome, null!));
+                : HumanStep.ReadsOnlyOutcome(condition) && condition.Holds(new FormValues(step, outcome, null!));
     }
 
-    private static Text Label(Definition definition, string path) =>
+    private static Text LabelOf(Definition definition, string path) =>
         path.Split('.') is [var head, var fieldId, ..]
         && definition.Nodes.GetValueOrDefault(head) is HumanStep step
         && step.Field(fieldId) is { } field

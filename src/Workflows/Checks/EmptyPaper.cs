@@ -22,7 +22,7 @@ internal sealed class EmptyPaper() : WarningCheck("empty-paper")
     private static bool IssuesEmptyPaper(HumanStep step) =>
         step.Issues is { Wording: { } wording }
             ? string.IsNullOrWhiteSpace(wording.Body)
-            : step.Issues is { Html: null, Template: null or TemplateTexts.Plain } paper
+            : step.Issues is { Html: null, Template: null or TemplateTexts.DefaultTemplate } paper
                 && step.Fields.All(field =>
                     field.Id == paper.NumberField || field.Id == paper.DateField || field.Type == FieldType.File
                 );

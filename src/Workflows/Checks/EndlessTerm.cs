@@ -18,8 +18,8 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
             pair => pair.Key,
             pair => definition.TermsNamedBy(pair.Value).ToArray()
         );
-        var costs = Costs(dependencies);
-        foreach (var cycle in Cycles(dependencies, costs))
+        var costs = ComputeCosts(dependencies);
+        foreach (var cycle in FindCycles(dependencies, costs))
         {
             var chain = string.Join(" → ", cycle.Append(cycle[0]).Select(name => $"“{name}”"));
             yield return Error(
@@ -50,22 +50,22 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
     }
 
     /// <summary>The cost of every term that does not lead into a cycle. A chain may be thousands long, so nothing here recurses.</summary>
-    private static Dictionary<string, Cost> Costs(Dictionary<string, string[]> dependencies)
+    private static Dictionary<string, Cost> ComputeCosts(Dictionary<string, string[]> dependencies)
     {
-        var users = dependencies
+        var dependents = dependencies
             .SelectMany(pair => pair.Value.Select(part => (Part: part, User: pair.Key)))
             .ToLookup(use => use.Part, use => use.User);
-        var unknownParts = dependencies.ToDictionary(pair => pair.Key, pair => pair.Value.Length);
-        var ready = new Queue<string>(dependencies.Keys.Where(name => unknownParts[name] == 0));
+        var pendingDependencies = dependencies.ToDictionary(pair => pair.Key, pair => pair.Value.Length);
+        var ready = new Queue<string>(dependencies.Keys.Where(name => pendingDependencies[name] == 0));
         var costs = new Dictionary<string, Cost>();
         while (ready.TryDequeue(out var name))
         {
             var depth = dependencies[name].Select(part => costs[part].Depth).DefaultIfEmpty().Max();
             var terms = dependencies[name].Sum(part => costs[part].Terms);
             costs[name] = new Cost(depth + 1, Math.Min(terms, MaxTerms) + 1);
-            foreach (var user in users[name])
-                if (--unknownParts[user] == 0)
-                    ready.Enqueue(user);
+            foreach (var dependent in dependents[name])
+                if (--pendingDependencies[dependent] == 0)
+                    ready.Enqueue(dependent);
         }
         return costs;
     }
@@ -74,7 +74,7 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
     /// Every term without a cost refers to another term without a cost. So following these references always leads to a
     /// cycle.
     /// </summary>
-    private static IEnumerable<List<string>> Cycles(
+    private static IEnumerable<List<string>> FindCycles(
         Dictionary<string, string[]> dependencies,
         Dictionary<string, Cost> costs
     )

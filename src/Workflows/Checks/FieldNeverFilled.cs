@@ -9,17 +9,17 @@ internal sealed class FieldNeverFilled() : ErrorCheck("field-never-filled")
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
         [
             .. graph.Steps.SelectMany(step =>
-                UnfillableFields("fields", step.Fields).Select(found => Problem(step.Id, found.Path, found.Field))
+                UnfillableFields("fields", step.Fields).Select(found => ErrorFor(step.Id, found.Path, found.Field))
             ),
             .. graph
                 .Definition.Interrupts.Index()
                 .SelectMany(indexed =>
                     UnfillableFields($"interrupts[#{indexed.Index}].fields", indexed.Item.Fields)
-                        .Select(found => Problem(null, found.Path, found.Field))
+                        .Select(found => ErrorFor(null, found.Path, found.Field))
                 ),
         ];
 
-    private DefinitionProblem Problem(string? node, string path, Field field) =>
+    private DefinitionProblem ErrorFor(string? node, string path, Field field) =>
         Error(
             node,
             path,

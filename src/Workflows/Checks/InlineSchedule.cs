@@ -53,7 +53,7 @@ internal sealed record InlineSchedule(string? Node, string Path, Text Name, Immu
                 continue;
             var path = deadline.Schedule is null ? "deadline.remind" : "deadline.schedule";
             var name = new Text($"Bước “{step.Label.Vi}”", $"Step “{step.Label.En}”");
-            yield return new(step.Id, path, name, schedule.Rungs) { IsRestricted = IsSecret(step.Id) };
+            yield return new(step.Id, path, name, schedule.Rungs) { IsRestricted = IsRestrictedStep(step.Id) };
         }
         foreach (var (index, span) in definition.Spans.Index())
         {
@@ -62,11 +62,11 @@ internal sealed record InlineSchedule(string? Node, string Path, Text Name, Immu
             var name = new Text($"Thời hạn “{span.Name.Vi}”", $"The deadline “{span.Name.En}”");
             yield return new(null, $"spans[#{index}].schedule", name, rows)
             {
-                IsRestricted = IsSecret(span.StartsAt),
+                IsRestricted = IsRestrictedStep(span.StartsAt),
                 CanBeLate = !span.ComesByItself,
             };
         }
 
-        bool IsSecret(string? step) => definition.Class.IsNeedToKnow() || definition.SecretSteps().Contains(step ?? "");
+        bool IsRestrictedStep(string? step) => definition.Class.IsNeedToKnow() || definition.SecretSteps().Contains(step ?? "");
     }
 }

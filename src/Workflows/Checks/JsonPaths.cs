@@ -19,25 +19,25 @@ internal sealed partial class JsonPaths(WorkflowDocument document)
     {
         if (path.Length == 0)
             return path;
-        JsonNode? at = node is not null
+        JsonNode? current = node is not null
             ? steps[node].FirstOrDefault()
             : Property(document.Json["customProperties"], "procedure");
-        var found = new StringBuilder();
+        var jsonPath = new StringBuilder();
         foreach (var (name, key) in Split(path))
         {
             if (name.Length > 0)
-                found.Append(found.Length > 0 ? "." : "").Append(name);
+                jsonPath.Append(jsonPath.Length > 0 ? "." : "").Append(name);
             if (name.Length > 0)
-                at = Property(at, name);
+                current = Property(current, name);
             if (key is null)
                 continue;
-            var (index, item) = Item(at, key);
+            var (index, item) = FindItem(current, key);
             if (index < 0)
-                return found.ToString();
-            found.Append(CultureInfo.InvariantCulture, $"[{index}]");
-            at = item;
+                return jsonPath.ToString();
+            jsonPath.Append(CultureInfo.InvariantCulture, $"[{index}]");
+            current = item;
         }
-        return found.ToString();
+        return jsonPath.ToString();
     }
 
     /// <summary>"fields[since].notBefore" as (fields, since), (notBefore, null). A key may contain dots: "dossier[1.KNĐ]".</summary>
@@ -63,7 +63,7 @@ internal sealed partial class JsonPaths(WorkflowDocument document)
         }
     }
 
-    private static (int Index, JsonNode? Item) Item(JsonNode? list, string key)
+    private static (int Index, JsonNode? Item) FindItem(JsonNode? list, string key)
     {
         var items = Items(list).ToList();
         var index =
@@ -101,8 +101,8 @@ internal sealed partial class JsonPaths(WorkflowDocument document)
     /// <summary>Makes the problem's path relative to its step, or to the procedure's own properties.</summary>
     internal static DefinitionProblem WithRelativePath(DefinitionProblem problem)
     {
-        var path = Numbered().Replace(problem.Path, "[#$1]");
-        if (Step().Match(path) is { Success: true } step)
+        var path = ListIndex().Replace(problem.Path, "[#$1]");
+        if (StepPrefix().Match(path) is { Success: true } step)
             return problem with { Path = path[step.Length..] };
         const string prefix = "$.customProperties.procedure.";
         if (path.StartsWith(prefix, StringComparison.Ordinal))
@@ -112,8 +112,8 @@ internal sealed partial class JsonPaths(WorkflowDocument document)
     }
 
     [GeneratedRegex(@"^\$\.root\.activities\[#\d+\]\.?", RegexOptions.CultureInvariant)]
-    private static partial Regex Step();
+    private static partial Regex StepPrefix();
 
     [GeneratedRegex(@"\[(\d+)\]", RegexOptions.CultureInvariant)]
-    private static partial Regex Numbered();
+    private static partial Regex ListIndex();
 }

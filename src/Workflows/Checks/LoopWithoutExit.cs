@@ -7,10 +7,10 @@ internal sealed class LoopWithoutExit() : ErrorCheck("loop-without-exit")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var ending = NoPathToAnEnd.NodesThatCanEnd(graph);
+        var nodesThatCanEnd = NoPathToAnEnd.NodesThatCanEnd(graph);
         return graph
             .Definition.Nodes.Values.Where(node =>
-                graph.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && graph.CanReach(node.Id, node.Id)
+                graph.Reachable.Contains(node.Id) && !nodesThatCanEnd.Contains(node.Id) && graph.CanReach(node.Id, node.Id)
             )
             .Select(node =>
                 Error(

@@ -68,8 +68,8 @@ internal static class Mentions
                 .SelectMany(line => List(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
             .. ListInValueAt(null, "title", definition.Title),
             .. ListInValueAt(null, "matterAt", definition.MatterAt),
-            .. definition.Circle is { } circle ? ListInAccessPolicy(circle) : [],
-            .. Posts(null, "start.who", definition.Start.Who),
+            .. definition.Circle is { } policy ? ListInAccessPolicy(policy) : [],
+            .. ListInPosts(null, "start.who", definition.Start.Who),
             .. definition.Start.Daily is { } daily
                 ? List(null, "start.daily.members", daily.Members, [])
                     .Concat(List(null, "start.daily.on", daily.On, []))
@@ -102,10 +102,10 @@ internal static class Mentions
         }
     }
 
-    private static IEnumerable<Mention> ListInAccessPolicy(AccessPolicy circle) =>
-        circle
+    private static IEnumerable<Mention> ListInAccessPolicy(AccessPolicy policy) =>
+        policy
             .Never.Select(person => ("circle.never", person))
-            .Concat(circle.Knows.SelectMany(known => known.Value).Select(person => ("circle.knows", person)))
+            .Concat(policy.Knows.SelectMany(known => known.Value).Select(person => ("circle.knows", person)))
             .Select(named => new Mention(null, named.Item1, [Reference.Path(named.person)], []));
 
     private static ImmutableArray<Field> StepFields(Definition definition, string? step) =>
@@ -121,12 +121,12 @@ internal static class Mentions
             .. List(null, $"{path}.on", opening.On, []),
             .. List(null, $"{path}.closes", opening.Closes, []),
             .. opening.Once.Index().SelectMany(once => List(null, $"{path}.once[#{once.Index}]", once.Item, [])),
-            .. Posts(null, $"{path}.alert.to", opening.AlertTo),
+            .. ListInPosts(null, $"{path}.alert.to", opening.AlertTo),
             .. opening.Suggest is { } suggest
                 ?
                 [
                     new Mention(null, $"{path}.suggest", [.. Merge.References(suggest.Words)], []),
-                    .. Posts(null, $"{path}.suggest.to", suggest.To),
+                    .. ListInPosts(null, $"{path}.suggest.to", suggest.To),
                     .. suggest.Data.SelectMany(entry =>
                         List(null, $"{path}.suggest.data.{entry.Key}", entry.Value, [])
                     ),
@@ -161,10 +161,10 @@ internal static class Mentions
         [
             .. List(null, $"{path}.when", interrupt.When, fields),
             .. List(null, $"{path}.suspendsUntil", interrupt.SuspendsUntil, fields),
-            .. Sequels(null, $"{path}.opens", interrupt.Opens, fields),
-            .. Posts(null, $"{path}.who", interrupt.Who),
-            .. Effects(null, $"{path}.effects", interrupt.Effects, fields),
-            .. Form(null, $"{path}.fields", interrupt.Fields, fields),
+            .. ListInSequels(null, $"{path}.opens", interrupt.Opens, fields),
+            .. ListInPosts(null, $"{path}.who", interrupt.Who),
+            .. ListInEffects(null, $"{path}.effects", interrupt.Effects, fields),
+            .. ListInForm(null, $"{path}.fields", interrupt.Fields, fields),
             .. interrupt.Checks.SelectMany(check =>
                 List(null, $"{path}.checks[{check.Id}].that", check.That, fields)
                     .Append(ListInText(null, $"{path}.checks[{check.Id}].vi", check.Sentence, WithRowFields(fields)))
@@ -177,8 +177,8 @@ internal static class Mentions
         {
             HumanStep step =>
             [
-                .. Form(step.Id, "fields", step.Fields, step.Fields),
-                .. Posts(step.Id, "who", step.Who),
+                .. ListInForm(step.Id, "fields", step.Fields, step.Fields),
+                .. ListInPosts(step.Id, "who", step.Who),
                 .. step.Outcomes.SelectMany(outcome =>
                     List(step.Id, $"outcomes[{outcome.Id}].when", outcome.When, step.Fields)
                         .Concat(List(step.Id, $"outcomes[{outcome.Id}].extendsHost", outcome.ExtendsHost, step.Fields))
@@ -186,7 +186,7 @@ internal static class Mentions
                             List(step.Id, $"outcomes[{outcome.Id}].suspendsUntil", outcome.SuspendsUntil, step.Fields)
                         )
                         .Concat(List(step.Id, $"outcomes[{outcome.Id}].byItself", outcome.ByItself, step.Fields))
-                        .Concat(Sequels(step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens, step.Fields))
+                        .Concat(ListInSequels(step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens, step.Fields))
                 ),
                 .. step.Checks.SelectMany(check =>
                     List(step.Id, $"checks[{check.Id}].that", check.That, step.Fields)
@@ -208,7 +208,7 @@ internal static class Mentions
                 .. (step.Together?.Marks ?? []).SelectMany(mark =>
                     List(step.Id, $"together.marks[{mark.Id}].when", mark.When, step.Fields)
                 ),
-                .. Effects(step.Id, "effects", step.Effects, step.Fields),
+                .. ListInEffects(step.Id, "effects", step.Effects, step.Fields),
                 .. step.Reminders.Select(reminder => new Mention(
                     step.Id,
                     $"reminders[{reminder.Id}].rows",
@@ -256,7 +256,7 @@ internal static class Mentions
         use switch
         {
             ReferenceUse read => [new Mention(node, read.Path, read.References, read.Beside) { Condition = read.Asks }],
-            PostsUse posts => Posts(node, posts.Path, posts.Who)
+            PostsUse posts => ListInPosts(node, posts.Path, posts.Who)
                 .Select(mention => posts.Each is { } rows ? InRow(mention, rows) : mention),
             _ => [],
         };
@@ -275,7 +275,7 @@ internal static class Mentions
     private static Mention ListInText(string? node, string path, Text? text, ImmutableArray<Field> fields) =>
         new(node, path, [.. text is null ? [] : Merge.References(text)], fields);
 
-    private static IEnumerable<Mention> Form(
+    private static IEnumerable<Mention> ListInForm(
         string? node,
         string path,
         IEnumerable<Field> fields,
@@ -302,11 +302,11 @@ internal static class Mentions
                             ),
                         ]
                         : Array.Empty<Mention>(),
-                    .. Form(node, $"{path}[{field.Id}].fields", field.Fields, [.. field.Fields, .. form]),
+                    .. ListInForm(node, $"{path}[{field.Id}].fields", field.Fields, [.. field.Fields, .. form]),
                 ]
         );
 
-    private static IEnumerable<Mention> Effects(
+    private static IEnumerable<Mention> ListInEffects(
         string? node,
         string path,
         ImmutableArray<Effect> effects,
@@ -320,11 +320,11 @@ internal static class Mentions
                         List(node, $"{path}[#{effect.Index}].{value.Key}", value.Value, fields)
                     )
                     .Concat(List(node, $"{path}[#{effect.Index}].when", effect.Item.When, fields))
-                    .Concat(ListInRecordKind(node, $"{path}[#{effect.Index}].record", OfficeKindOf(effect.Item)))
+                    .Concat(ListInRecordKind(node, $"{path}[#{effect.Index}].record", CustomRecordKindOf(effect.Item)))
                     .Select(mention => effect.Item.Each is { } rows ? InRow(mention, rows) : mention)
             );
 
-    private static string? OfficeKindOf(Effect effect)
+    private static string? CustomRecordKindOf(Effect effect)
     {
         var kind = (effect.Values.GetValueOrDefault("record") as LiteralTerm)?.Value.Print();
         return kind is null || RecordKinds.Find(kind) is not null ? null : kind;
@@ -334,15 +334,15 @@ internal static class Mentions
         valuePath is null ? [] : [new Mention(node, path, [Reference.Path(valuePath)], [])];
 
     private static IEnumerable<Mention> ListInRecordKind(string? node, string path, string? kind) =>
-        kind is null ? [] : [new Mention(node, path, [Reference.Rule(OfficeRecords.RuleOf(kind))], [])];
+        kind is null ? [] : [new Mention(node, path, [Reference.Rule(OfficeRecords.RuleIdOf(kind))], [])];
 
-    private static IEnumerable<Mention> Sequels(
+    private static IEnumerable<Mention> ListInSequels(
         string? node,
         string path,
-        ImmutableArray<Sequel> all,
+        ImmutableArray<Sequel> sequels,
         ImmutableArray<Field> fields
     ) =>
-        all.Index()
+        sequels.Index()
             .SelectMany(indexed =>
                 List(node, $"{path}[#{indexed.Index}].when", indexed.Item.When, fields)
                     .Concat(List(node, $"{path}[#{indexed.Index}].of", indexed.Item.Of, fields))
@@ -354,15 +354,15 @@ internal static class Mentions
                     .Select(mention => indexed.Item.Each is { } rows ? InRow(mention, rows) : mention)
             );
 
-    private static IEnumerable<Mention> Posts(string? node, string path, ImmutableArray<Who> all) =>
-        all.Index().SelectMany(who => Posts(node, $"{path}[#{who.Index}]", who.Item));
+    private static IEnumerable<Mention> ListInPosts(string? node, string path, ImmutableArray<Who> posts) =>
+        posts.Index().SelectMany(who => ListInPosts(node, $"{path}[#{who.Index}]", who.Item));
 
-    private static IEnumerable<Mention> Posts(string? node, string path, Who who) =>
+    private static IEnumerable<Mention> ListInPosts(string? node, string path, Who who) =>
         [
             .. ListInValueAt(node, $"{path}.person", who.Person),
             .. who.Of is { } of && Places.IsPath(of) ? ListInValueAt(node, $"{path}.of", of) : [],
             .. List(node, $"{path}.when", who.When, []),
-            .. who.OrElse is { } other ? Posts(node, $"{path}.orElse", other) : [],
+            .. who.OrElse is { } other ? ListInPosts(node, $"{path}.orElse", other) : [],
         ];
 
     private static IEnumerable<Mention> List(string? node, string path, Term? term, ImmutableArray<Field> fields) =>

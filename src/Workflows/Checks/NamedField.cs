@@ -16,31 +16,31 @@ internal static class NamedField
         Mention mention,
         string path,
         ImmutableArray<string> rows,
-        ImmutableHashSet<string> terms
+        ImmutableHashSet<string> visitedTerms
     )
     {
         if (path.StartsWith("terms.", StringComparison.Ordinal))
             return
-                !terms.Contains(path)
+                !visitedTerms.Contains(path)
                 && definition.Terms.TryGetValue(path["terms.".Length..], out var term)
                 && term is PathTerm alias
-                ? Find(definition, mention, alias.Path, rows, terms.Add(path))
+                ? Find(definition, mention, alias.Path, rows, visitedTerms.Add(path))
                 : null;
         var names = path.StartsWith("row.", StringComparison.Ordinal)
             ? path["row.".Length..].Split('.')
             : path.Split('.');
         foreach (var repeat in rows.Reverse())
             if (
-                Find(definition, mention, repeat, [], terms) is { Type: FieldType.Repeat } repeatField
-                && Inside(repeatField.Fields, names) is { } column
+                Find(definition, mention, repeat, [], visitedTerms) is { Type: FieldType.Repeat } repeatField
+                && FindIn(repeatField.Fields, names) is { } column
             )
                 return column;
-        return Inside(mention.Fields, names)
-            ?? (names.Length > 1 ? Inside(FormOf(definition, names[0]), names.AsSpan(1)) : null);
+        return FindIn(mention.Fields, names)
+            ?? (names.Length > 1 ? FindIn(FormOf(definition, names[0]), names.AsSpan(1)) : null);
     }
 
     /// <summary>Finds a field by its id, and then its columns by the further names.</summary>
-    public static Field? Inside(ImmutableArray<Field> fields, ReadOnlySpan<string> names)
+    public static Field? FindIn(ImmutableArray<Field> fields, ReadOnlySpan<string> names)
     {
         Field? found = null;
         foreach (var name in names)

@@ -8,10 +8,10 @@ internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var ending = NodesThatCanEnd(graph);
+        var nodesThatCanEnd = NodesThatCanEnd(graph);
         return graph
             .Definition.Nodes.Values.Where(node =>
-                graph.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && !graph.CanReach(node.Id, node.Id)
+                graph.Reachable.Contains(node.Id) && !nodesThatCanEnd.Contains(node.Id) && !graph.CanReach(node.Id, node.Id)
             )
             .Select(node =>
                 Error(

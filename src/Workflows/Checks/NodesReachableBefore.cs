@@ -17,7 +17,7 @@ internal static class NodesReachableBefore
             return new HashSet<string>();
         var space = new TokenSpace(definition, isDone) { IndependentForks = graph.IndependentForks };
         var statesLeft = MaxStates;
-        Follow(definition.First, null);
+        Explore(definition.First, null);
         // a side path or an interrupt is followed only if the case can reach its starting point while the thing is not done
         var entryPoints = definition
             .Lines.Where(line => line.Port == HumanStep.Overdue)
@@ -39,7 +39,7 @@ internal static class NodesReachableBefore
         while (entryPoints.FirstOrDefault(entry => entry.IsReached()) is { To: not null } next)
         {
             entryPoints.Remove(next);
-            Follow(next.To, next.Host);
+            Explore(next.To, next.Host);
         }
         return space.Visited;
 
@@ -49,7 +49,7 @@ internal static class NodesReachableBefore
         bool CanEndWithoutDoing(string step) =>
             definition[step] is not HumanStep human || human.Outcomes.Any(outcome => !isDone(step, outcome.Id));
 
-        void Follow(string node, string? host)
+        void Explore(string node, string? host)
         {
             var seen = new HashSet<string>();
             var open = new Queue<TokenSpace.State>(space.Begin(node, host));

@@ -26,7 +26,7 @@ internal sealed class NotAPerson() : ErrorCheck("not-a-person")
             return system.Type;
         var names = path.Split('.');
         var fields = graph.Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
-        var found = NamedField.Inside(fields, names.AsSpan(1));
+        var found = NamedField.FindIn(fields, names.AsSpan(1));
         return found is null ? null : FieldKind.IdOf(found.Type);
     }
 }

@@ -25,15 +25,15 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
         var file = new Source(JsonSerializer.SerializeToElement(graph.Document.Json), "", []);
-        var ofSteps = file["root"]["activities"].Items.SelectMany(step => CheckPart(graph, step["id"].Text, step));
-        var ofRows = graph.Steps.SelectMany(step => TooManyRows(step, "fields", step.Fields, outerRows: 1));
-        return [.. CheckPart(graph, null, file["customProperties"]["procedure"]), .. ofSteps, .. ofRows];
+        var stepProblems = file["root"]["activities"].Items.SelectMany(step => CheckPart(graph, step["id"].Text, step));
+        var rowProblems = graph.Steps.SelectMany(step => CheckRowCounts(step, "fields", step.Fields, outerRows: 1));
+        return [.. CheckPart(graph, null, file["customProperties"]["procedure"]), .. stepProblems, .. rowProblems];
     }
 
     private IEnumerable<DefinitionProblem> CheckPart(WorkflowGraph graph, string? node, Source part) =>
         from property in part.Properties
         where property.Name is not ("metadata" or "customProperties")
-        from found in TooLarge(property.Value.Input, FieldConversion.MaxNumber)
+        from found in FindTooLarge(property.Value.Input, FieldConversion.MaxNumber)
         let limit = Numbers.Format(found.Limit)
         select Error(
             node,
@@ -42,16 +42,16 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
             $"{DescribePlace(graph, node).En}: the number {found.Number} is too large. The limit here is {limit.En}."
         );
 
-    private static IEnumerable<(string Number, decimal Limit)> TooLarge(Source value, decimal limit) =>
+    private static IEnumerable<(string Number, decimal Limit)> FindTooLarge(Source value, decimal limit) =>
         value.Json.ValueKind switch
         {
             JsonValueKind.Number when !value.Json.TryGetDecimal(out var number) || Math.Abs(number) > limit =>
             [
                 (value.Json.GetRawText(), limit),
             ],
-            JsonValueKind.Array => value.Items.SelectMany(item => TooLarge(item, limit)),
+            JsonValueKind.Array => value.Items.SelectMany(item => FindTooLarge(item, limit)),
             JsonValueKind.Object => value.Properties.SelectMany(property =>
-                TooLarge(property.Value, LimitIn(property.Name, limit))
+                FindTooLarge(property.Value, LimitIn(property.Name, limit))
             ),
             _ => [],
         };
@@ -65,7 +65,7 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
     /// <summary>
     /// Limits the required and example rows. For a table inside a table, the two row counts are multiplied.
     /// </summary>
-    private IEnumerable<DefinitionProblem> TooManyRows(
+    private IEnumerable<DefinitionProblem> CheckRowCounts(
         HumanStep step,
         string path,
         ImmutableArray<Field> fields,
@@ -79,7 +79,7 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
             var pathOfTable = $"{path}[{table.Id}]";
             if (exampleRows >= 0 && rows <= MaxRequiredRows / outerRows)
             {
-                foreach (var problem in TooManyRows(step, $"{pathOfTable}.fields", table.Fields, outerRows * rows))
+                foreach (var problem in CheckRowCounts(step, $"{pathOfTable}.fields", table.Fields, outerRows * rows))
                     yield return problem;
                 continue;
             }

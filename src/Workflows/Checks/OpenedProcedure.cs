@@ -18,27 +18,27 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 .SelectMany(node => Find(graph, node, node.Campaign!)),
             .. graph.Steps.SelectMany(step =>
                 step.Outcomes.SelectMany(outcome =>
-                    Sequels(graph, step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens)
+                    CheckSequels(graph, step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens)
                 )
             ),
             .. graph
                 .Definition.Interrupts.Index()
-                .SelectMany(indexed => Sequels(graph, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)),
+                .SelectMany(indexed => CheckSequels(graph, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)),
         ];
 
-    private IEnumerable<DefinitionProblem> Sequels(
+    private IEnumerable<DefinitionProblem> CheckSequels(
         WorkflowGraph graph,
         string? node,
         string path,
         ImmutableArray<Sequel> opens
     ) =>
-        graph.Facts.Procedures is not { } latest
+        graph.Facts.Procedures is not { } findLatestVersion
             ? []
             : opens
                 .Index()
                 .SelectMany(indexed =>
                     // a case may open the next case of its own procedure
-                    (indexed.Item.Procedure == graph.Definition.Id ? graph.Definition : latest(indexed.Item.Procedure))
+                    (indexed.Item.Procedure == graph.Definition.Id ? graph.Definition : findLatestVersion(indexed.Item.Procedure))
                         is not { } target
                         ? [NotPublished(graph, node, $"{path}[#{indexed.Index}].procedure", indexed.Item.Procedure)]
                         : UnknownFields(graph, node, $"{path}[#{indexed.Index}]", target, indexed.Item.Data.Keys)
@@ -105,7 +105,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 $"{DescribePlace(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.",
                 $"{DescribePlace(node).En}: the record type “{noted.Record}” has no field “{noted.Reason}”."
             );
-        if (graph.Facts.Procedures is not { } latest)
+        if (graph.Facts.Procedures is not { } findLatestVersion)
             yield break;
         foreach (var (index, opens) in campaign.Opens.Index())
         {
@@ -119,14 +119,14 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 );
                 continue;
             }
-            if ((opens.Drawn ?? latest(opens.Procedure)) is not { } target)
+            if ((opens.Drawn ?? findLatestVersion(opens.Procedure)) is not { } target)
             {
                 yield return NotPublished(graph, node.Id, $"opens[#{index}].procedure", opens.Procedure);
                 continue;
             }
             foreach (var problem in UnknownFields(graph, node.Id, $"opens[#{index}]", target, opens.Data.Keys))
                 yield return problem;
-            foreach (var problem in Milestones(node, campaign, target))
+            foreach (var problem in CheckMilestones(node, campaign, target))
                 yield return problem;
             foreach (
                 var (column, path) in campaign
@@ -145,10 +145,10 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
         }
     }
 
-    private IEnumerable<DefinitionProblem> Milestones(Node node, Campaign campaign, Definition target)
+    private IEnumerable<DefinitionProblem> CheckMilestones(Node node, Campaign campaign, Definition target)
     {
-        string? before = null;
-        foreach (var milestone in campaign.Milestones.Where(milestone => Campaign.IsOf(milestone.Of, target.Id)))
+        string? previousStep = null;
+        foreach (var milestone in campaign.Milestones.Where(milestone => Campaign.AppliesTo(milestone.Of, target.Id)))
         {
             foreach (var reached in milestone.Reached.Where(reached => !HasStepOrOutcome(target, reached)))
                 yield return Error(
@@ -163,10 +163,10 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
             )
                 continue;
             if (
-                before is not null
-                && before != step
-                && target.Map.Leads(step, before)
-                && !target.Map.Leads(before, step)
+                previousStep is not null
+                && previousStep != step
+                && target.Map.Leads(step, previousStep)
+                && !target.Map.Leads(previousStep, step)
             )
                 yield return Warning(
                     node.Id,
@@ -174,7 +174,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                     $"{DescribePlace(node).Vi}: mốc “{milestone.Label.Vi}” đạt trước mốc đứng trên nó.",
                     $"{DescribePlace(node).En}: “{milestone.Label.En}” is reached before the milestone above it."
                 );
-            before = step;
+            previousStep = step;
         }
     }
 

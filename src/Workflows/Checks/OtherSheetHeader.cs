@@ -10,7 +10,7 @@ internal sealed class OtherSheetHeader() : ErrorCheck("other-sheet-header")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
-        var header = graph
+        var headersBySheet = graph
             .Facts.Sheets.Where(sheet => sheet.Procedure != graph.Definition.Id)
             .Select(sheet => sheet.Sheet)
             .GroupBy(sheet => sheet.Sheet)
@@ -19,16 +19,16 @@ internal sealed class OtherSheetHeader() : ErrorCheck("other-sheet-header")
         {
             if (
                 step.Together is not { } together
-                || header.TryAdd(together.Sheet, together.Header)
-                || header[together.Sheet].ToImmutableHashSet().SetEquals(together.Header)
+                || headersBySheet.TryAdd(together.Sheet, together.Header)
+                || headersBySheet[together.Sheet].ToImmutableHashSet().SetEquals(together.Header)
             )
                 continue;
             yield return Error(
                 step.Id,
                 "together.header",
-                $"{DescribePlace(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", header[together.Sheet])}).",
+                $"{DescribePlace(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", headersBySheet[together.Sheet])}).",
                 $"{DescribePlace(step).En}: the common fields of the shared sheet “{together.Sheet}” must match those of "
-                    + $"its other steps ({string.Join(", ", header[together.Sheet])})."
+                    + $"its other steps ({string.Join(", ", headersBySheet[together.Sheet])})."
             );
         }
     }

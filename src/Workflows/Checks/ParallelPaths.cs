@@ -13,7 +13,7 @@ internal sealed class ParallelPaths
     private readonly HashSet<string>[] nodesOfBranches;
 
     /// <summary>The nodes that are in more than one branch.</summary>
-    private readonly HashSet<string> shared;
+    private readonly HashSet<string> sharedNodes;
 
     private ParallelPaths(Definition definition, string fork, Line[] branches)
     {
@@ -21,7 +21,7 @@ internal sealed class ParallelPaths
         this.branches = branches;
         Fork = fork;
         nodesOfBranches = [.. branches.Select(line => Search(line.To, definition.Map.Onward))];
-        shared = InSeveral(nodesOfBranches);
+        sharedNodes = NodesInSeveral(nodesOfBranches);
     }
 
     public string Fork { get; }
@@ -31,13 +31,13 @@ internal sealed class ParallelPaths
     {
         get
         {
-            var separate = nodesOfBranches.SelectMany(nodes => nodes).Except(shared);
+            var separate = nodesOfBranches.SelectMany(nodes => nodes).Except(sharedNodes);
             var entered = separate.SelectMany(definition.Map.Onward).Concat(branches.Select(line => line.To));
-            var onUsualPaths = InSeveral(branches.Select(line => Search(line.To, UsualNext)));
+            var onUsualPaths = NodesInSeveral(branches.Select(line => Search(line.To, UsualNext)));
             // two refusals may lead to the same end, but the first of two approvals must not finish the case
             return entered
                 .Distinct()
-                .Where(shared.Contains)
+                .Where(sharedNodes.Contains)
                 .Where(node => !EndsAtOnce(node) || (onUsualPaths.Contains(node) && FinishesCase(node)));
         }
     }
@@ -56,7 +56,7 @@ internal sealed class ParallelPaths
                 return false;
             if (definition[exit] is not FlowJoin { Mode: not JoinMode.WaitAny })
                 return false;
-            return shared.All(ClosesCase)
+            return sharedNodes.All(ClosesCase)
                 && inside.All(node => definition.Forks.LeadsWithin(Fork, node, exit) || ClosesCase(node))
                 && nodesOfBranches.All(ReturnsOnlyWithinOrBefore);
         }
@@ -64,7 +64,7 @@ internal sealed class ParallelPaths
 
     public static IEnumerable<ParallelPaths> List(Definition definition)
     {
-        foreach (var node in definition.Nodes.Values.Where(node => definition.Forks.Opens(node.Id)))
+        foreach (var node in definition.Nodes.Values.Where(node => definition.Forks.OpensScope(node.Id)))
         {
             var linesByPort = node
                 .Ports.Where(port => port != HumanStep.Overdue)
@@ -81,7 +81,7 @@ internal sealed class ParallelPaths
         }
     }
 
-    private static HashSet<string> InSeveral(IEnumerable<HashSet<string>> sets)
+    private static HashSet<string> NodesInSeveral(IEnumerable<HashSet<string>> sets)
     {
         var counts = sets.SelectMany(nodes => nodes).CountBy(node => node);
         return [.. counts.Where(count => count.Value > 1).Select(count => count.Key)];

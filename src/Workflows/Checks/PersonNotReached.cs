@@ -6,7 +6,7 @@ namespace Procedures.Checks;
 /// <summary>Finds a person of the case who is named for work, an email or a suggestion, and will never get it.</summary>
 internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
 {
-    private const string Concerned = "subject.person";
+    private const string SubjectPath = "subject.person";
 
     private static readonly Text OnlyPosts = new(
         "gợi ý mở hồ sơ chỉ đến một chức danh, không đến người trong hồ sơ. Đề nghị chọn chức danh",
@@ -29,19 +29,19 @@ internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
     {
         foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(graph))
         {
-            if (who.Person is null || Obstacle(graph.Definition, node, path, who) is not { } why)
+            if (who.Person is null || FindObstacle(graph.Definition, node, path, who) is not { } why)
                 continue;
             var place = DescribePlace(graph, node);
             yield return Warning(node, $"{path}.person", $"{place.Vi}: {why.Vi}.", $"{place.En}: {why.En}.");
         }
     }
 
-    private static Text? Obstacle(Definition definition, string? node, string path, Who who)
+    private static Text? FindObstacle(Definition definition, string? node, string path, Who who)
     {
         var properties = path.Split('.', '[');
         if (properties is ["start", "openings", _, "suggest", ..])
             return OnlyPosts;
-        if (who.Person != Concerned)
+        if (who.Person != SubjectPath)
             return null;
         if (definition.SubjectKind == Subject.OrganisationKind)
             return who.When is null ? NoPerson : null;

@@ -6,7 +6,7 @@ namespace Procedures.Checks;
 /// <summary>Finds a post of the workflow that has no holder and no stand-in today in some units.</summary>
 internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
 {
-    internal override bool IsAboutOffice => true;
+    internal override bool IsAboutOfficeData => true;
 
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph)
     {
@@ -24,7 +24,7 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
             )
                 continue;
             if (!vacancies.TryGetValue((role, of), out var vacancy))
-                vacancies[(role, of)] = vacancy = Vacancy(role, of, graph, directory, today);
+                vacancies[(role, of)] = vacancy = DescribeVacancy(role, of, graph, directory, today);
             if (vacancy is not null)
                 yield return Warning(
                     node,
@@ -35,7 +35,7 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
         }
     }
 
-    private static Text? Vacancy(
+    private static Text? DescribeVacancy(
         string role,
         string place,
         WorkflowGraph graph,
@@ -46,12 +46,12 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
         var matter = graph.Definition.Matter;
         var competence = graph.Facts.Competence;
         var coverage = PostCoverage.Compute(role, place, matter, directory, competence, today);
-        if (coverage is not { Without: > 0 and var without, Units: var units })
+        if (coverage is not { Without: > 0 and var vacantUnits, Units: var units })
             return null;
         var standIns = PostCoverage.StandIns(role, place, matter, directory, competence, today);
-        var inVietnamese = standIns.Select(post => Vietnamese(post.Role) + (post.IsAbove ? " cấp trên" : ""));
-        var inEnglish = standIns.Select(post => English(post.Role) + (post.IsAbove ? " at the next level up" : ""));
-        Text result =
+        var inVietnamese = standIns.Select(post => VietnameseNameOf(post.Role) + (post.IsAbove ? " cấp trên" : ""));
+        var inEnglish = standIns.Select(post => EnglishNameOf(post.Role) + (post.IsAbove ? " at the next level up" : ""));
+        Text consequence =
             standIns.Length == 0
                 ? new("không ai nhận được việc", "the task cannot be assigned")
                 : new(
@@ -59,12 +59,12 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
                     $"the {string.Join(" or the ", inEnglish)} will complete the task on their behalf"
                 );
         return new(
-            $"ở {Numbers.Format(without).Vi}/{Numbers.Format(units).Vi} đơn vị hôm nay không ai giữ chức danh {Vietnamese(role)}; {result.Vi}.",
-            $"the post of {English(role)} is currently vacant in {Numbers.Format(without).En} of "
-                + $"{Plural.Format(units, "unit")}; {result.En}."
+            $"ở {Numbers.Format(vacantUnits).Vi}/{Numbers.Format(units).Vi} đơn vị hôm nay không ai giữ chức danh {VietnameseNameOf(role)}; {consequence.Vi}.",
+            $"the post of {EnglishNameOf(role)} is currently vacant in {Numbers.Format(vacantUnits).En} of "
+                + $"{Plural.Format(units, "unit")}; {consequence.En}."
         );
 
-        string Vietnamese(string post) => directory.Roles.NameOf(post).ToLowerInvariant();
-        string English(string post) => directory.Roles.LabelOf(post).En.ToLowerInvariant();
+        string VietnameseNameOf(string post) => directory.Roles.NameOf(post).ToLowerInvariant();
+        string EnglishNameOf(string post) => directory.Roles.LabelOf(post).En.ToLowerInvariant();
     }
 }

@@ -22,7 +22,7 @@ internal sealed class PostNotAtPlace() : WarningCheck("post-not-at-place")
             var types = TypesAt(first.Of, graph.Definition, roles);
             var post = roles.Find(first.Role!)!;
             var standIn = post.StandIns.FirstOrDefault(role => Exists(role, types, roles))
-                ?? roles.OnBehalfOf(post.Id)[0];
+                ?? roles.OnBehalfChainOf(post.Id)[0];
             var place = Places.All.First(place => place.Id == first.Of).Name;
             yield return Warning(
                 step.Id,

@@ -11,9 +11,9 @@ namespace Procedures.Checks;
 internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
-        [.. graph.Definition.HasCircle ? Mails(graph) : [], .. Reminders(graph), .. Cases(graph)];
+        [.. graph.Definition.HasCircle ? CheckMails(graph) : [], .. CheckReminders(graph), .. CheckRelatedCases(graph)];
 
-    private IEnumerable<DefinitionProblem> Reminders(WorkflowGraph graph)
+    private IEnumerable<DefinitionProblem> CheckReminders(WorkflowGraph graph)
     {
         foreach (var schedule in graph.Schedules.Where(schedule => schedule.IsRestricted))
         {
@@ -36,7 +36,7 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
         }
     }
 
-    private IEnumerable<DefinitionProblem> Mails(WorkflowGraph graph)
+    private IEnumerable<DefinitionProblem> CheckMails(WorkflowGraph graph)
     {
         IEnumerable<(string? Node, string Path, string? Ladder)> schedules =
         [
@@ -79,7 +79,7 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
                 );
     }
 
-    private IEnumerable<DefinitionProblem> Cases(WorkflowGraph graph)
+    private IEnumerable<DefinitionProblem> CheckRelatedCases(WorkflowGraph graph)
     {
         foreach (var (index, related) in graph.Definition.Related.Index())
             if (

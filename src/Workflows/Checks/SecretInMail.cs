@@ -23,7 +23,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
                 $"Tên gọi của hồ sơ nêu “{title}”, {titleReason.Vi}.",
                 $"The case title reveals “{title}”, {titleReason.En}."
             );
-        foreach (var (node, path, text) in Mails(graph))
+        foreach (var (node, path, text) in MailTextsOf(graph))
         foreach (var mergeField in Merge.References(text).Where(reference => !reference.IsRule))
             if (SecrecyReason(graph.Definition, node, mergeField.Name, []) is { } why)
                 yield return Error(
@@ -51,7 +51,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
                 );
     }
 
-    private static IEnumerable<(Node Node, string Path, Text Text)> Mails(WorkflowGraph graph) =>
+    private static IEnumerable<(Node Node, string Path, Text Text)> MailTextsOf(WorkflowGraph graph) =>
         [
             .. graph.Definition.Nodes.Values.SelectMany(node =>
                 node.Texts.Where(text => text.Words is not null).Select(text => (node, text.Path, text.Words!))
@@ -69,14 +69,14 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
         ];
 
     /// <summary>Returns why a value must not be in an email, or null if it may. A term is as secret as its inputs.</summary>
-    private static Text? SecrecyReason(Definition definition, Node? at, string path, ImmutableHashSet<string> visited)
+    private static Text? SecrecyReason(Definition definition, Node? node, string path, ImmutableHashSet<string> visited)
     {
         var names = path.Split('.');
         if (names[0] == "terms" && names.Length > 1)
             return !visited.Contains(path) && definition.Terms.TryGetValue(path["terms.".Length..], out var term)
                 ? term
                     .References.Where(reference => !reference.IsRule)
-                    .Select(reference => SecrecyReason(definition, at, reference.Name, visited.Add(path)))
+                    .Select(reference => SecrecyReason(definition, node, reference.Name, visited.Add(path)))
                     .FirstOrDefault(why => why is not null)
                 : null;
         if (
@@ -86,7 +86,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
                 ?.Class.IsNeedToKnow() == true
         )
             return new("là giấy tờ chỉ người có trách nhiệm được biết", "which is a restricted paper");
-        var step = definition.Nodes.GetValueOrDefault(names[0]) as HumanStep ?? at as HumanStep;
+        var step = definition.Nodes.GetValueOrDefault(names[0]) as HumanStep ?? node as HumanStep;
         if (step is null)
             return null;
         if (step.Id == names[0] && step.Class.IsNeedToKnow())
@@ -97,7 +97,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
         IEnumerable<Field> fields = step.Fields;
         foreach (var name in step.Id == names[0] ? names.Skip(1) : names)
         {
-            if (NamedField.Inside([.. fields], [name]) is not { } field)
+            if (NamedField.FindIn([.. fields], [name]) is not { } field)
                 return null;
             if (field.Private || field.Identity)
                 return new("là thông tin riêng của cá nhân", "which is personal information");

@@ -88,7 +88,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
         var space = new TokenSpace(definition) { IndependentForks = graph.IndependentForks };
         var starved = new SortedSet<string>(StringComparer.Ordinal);
         var stuck = new SortedSet<string>(StringComparer.Ordinal);
-        var twice = new SortedSet<string>(StringComparer.Ordinal);
+        var openTwice = new SortedSet<string>(StringComparer.Ordinal);
         var statesLeft = MaxStates;
         foreach (
             var (node, host) in graph.EntryNodes.Select(node => (node, (string?)null)).Concat(SidePaths(definition))
@@ -103,7 +103,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                 if (!seen.Add(state.Key))
                     continue;
                 if (--statesLeft < 0)
-                    return new(space.Visited, starved, stuck, twice, false);
+                    return new(space.Visited, starved, stuck, openTwice, false);
                 var activeIndexes = space.ActiveIndexes(state);
                 if (activeIndexes.Length == 0 && state is { Starved: null, IsParked: false })
                     stuck.UnionWith(state.Tokens.Select(token => token.Node));
@@ -113,7 +113,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                     .Where(group => group.Count() > 1)
                     .Select(group => group.Key)
                     .ToArray();
-                twice.UnionWith(doubled);
+                openTwice.UnionWith(doubled);
                 // Stop here: every later step would also open twice, and the tokens would multiply with every round.
                 if (doubled.Length > 0)
                     continue;
@@ -121,7 +121,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                     open.Enqueue(next);
             }
         }
-        return new(space.Visited, starved, stuck, twice, !space.IsExhausted);
+        return new(space.Visited, starved, stuck, openTwice, !space.IsExhausted);
     }
 
     /// <summary>Returns the side paths that start when a deadline passes. Each runs in parallel with its step.</summary>

@@ -13,7 +13,7 @@ internal sealed class SpanTooShort() : WarningCheck("span-too-short")
         {
             if (span.StartsAt is not { } start || !graph.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty)
                 continue;
-            var allowed = LengthOf(graph, span.Rule) is { } length ? WorkingDays.Count(length) : 0;
+            var allowed = LengthOf(graph, span.Rule) is { } length ? WorkingDays.Estimate(length) : 0;
             if (allowed <= 0)
                 continue;
             var paths = new SpanPaths(graph.Definition, span, rule => LengthOf(graph, rule));

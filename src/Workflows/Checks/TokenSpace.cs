@@ -42,9 +42,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         public static readonly State Over = new([]);
 
         /// <summary>A key that is equal for states with the same possible future.</summary>
-        public string Key { get; } = string.Join('|', Tokens.Select(Name).Order(StringComparer.Ordinal));
+        public string Key { get; } = string.Join('|', Tokens.Select(KeyOf).Order(StringComparer.Ordinal));
 
-        private static string Name(Token token)
+        private static string KeyOf(Token token)
         {
             var name = token.Via is null ? token.Node : $"{token.Node}<{token.Via}";
             for (var scope = token.Scope; scope is not null; scope = scope.Parent)
@@ -78,7 +78,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             IsIndependent(state.Tokens[at]) && !HasExcludedOutcome(state.Tokens[at].Node)
         );
         return (independent < 0 ? activeIndexes : [activeIndexes[independent]])
-            .SelectMany(at => After(state, at, host))
+            .SelectMany(at => ResultsOfCompleting(state, at, host))
             .Select(next => next.State);
     }
 
@@ -88,10 +88,10 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         && step.Outcomes.Any(outcome => isExcluded(node, outcome.Id));
 
     /// <summary>Returns every possible result of completing the node at a token, by outcome. A return also names its target.</summary>
-    public IEnumerable<(string Port, string? Target, State State)> After(State state, int at, string? host = null)
+    public IEnumerable<(string Port, string? Target, State State)> ResultsOfCompleting(State state, int tokenIndex, string? host = null)
     {
-        var token = state.Tokens[at];
-        var others = state.Tokens.RemoveAt(at);
+        var token = state.Tokens[tokenIndex];
+        var others = state.Tokens.RemoveAt(tokenIndex);
         if (definition[token.Node] is not HumanStep step)
         {
             foreach (var ports in definition[token.Node].PortCombinations)
@@ -138,7 +138,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         if (IsInIndependentForks(token))
             return true;
         var key = (token.Scope.Fork, token.Node);
-        return independence.TryGetValue(key, out var cached) ? cached : independence[key] = IsIndependent(key);
+        return independenceCache.TryGetValue(key, out var cached) ? cached : independenceCache[key] = IsIndependent(key);
     }
 
     private bool IsInIndependentForks(Token token) =>
@@ -148,7 +148,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private bool CanChooseLater(Token token) =>
         definition[token.Node] is FlowDecision or FlowSwitch && IsInIndependentForks(token);
 
-    private readonly Dictionary<(string Fork, string Node), bool> independence = [];
+    private readonly Dictionary<(string Fork, string Node), bool> independenceCache = [];
 
     private bool IsIndependent((string Fork, string Node) at) =>
         definition[at.Node] switch
@@ -184,12 +184,12 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         };
 
     private List<State> Leave(Token token, ImmutableArray<string> ports, ImmutableArray<Token> others, string? host) =>
-        Onward(token, ports) is { } arriving ? Settle(others, arriving, host) : [Parked(others)];
+        TokensLeaving(token, ports) is { } arriving ? Settle(others, arriving, host) : [Parked(others)];
 
     private static State Parked(ImmutableArray<Token> others) => new(others) { IsParked = true };
 
     /// <summary>The tokens that leave by these ports; null: a port without a line.</summary>
-    private ImmutableArray<Token>? Onward(Token token, IReadOnlyCollection<string> ports)
+    private ImmutableArray<Token>? TokensLeaving(Token token, IReadOnlyCollection<string> ports)
     {
         var lines = ports.Select(port => definition.Map.From(token.Node, port)).ToArray();
         if (lines.Length == 0 || lines.Any(portLines => portLines.IsEmpty))
@@ -212,7 +212,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             scope = scope.Parent;
         }
         var targetScope = scope;
-        var open = others
+        var scopesToClose = others
             .SelectMany(other => SelfAndAncestors(other.Scope))
             .Where(otherScope =>
                 !ReferenceEquals(otherScope, targetScope)
@@ -221,7 +221,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 && forks.IsBefore(target, otherScope.Fork, targetScope?.Fork)
             )
             .ToArray();
-        foreach (var otherScope in open)
+        foreach (var otherScope in scopesToClose)
             others = others.RemoveAll(other => IsIn(other, otherScope));
         return Settle(others, [new(target, targetScope, null)], host);
     }
@@ -248,60 +248,60 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         var found = new Dictionary<string, State>();
         var seen = new HashSet<string>();
         var open = new Stack<(ImmutableArray<Token> Waiting, ImmutableArray<Token> Arriving)>([(waiting, arriving)]);
-        while (open.TryPop(out var at))
+        while (open.TryPop(out var current))
         {
-            var tokenCount = at.Waiting.Length + at.Arriving.Length;
+            var tokenCount = current.Waiting.Length + current.Arriving.Length;
             workLeft -= tokenCount;
-            if (tokenCount > MaxTokens || at.Arriving.Any(IsNestedEndlessly) || workLeft < 0)
+            if (tokenCount > MaxTokens || current.Arriving.Any(IsNestedEndlessly) || workLeft < 0)
             {
                 IsExhausted = true;
                 continue;
             }
             var isAutomatic =
-                !at.Arriving.IsEmpty && definition[at.Arriving[0].Node] is not ({ Holds: true } or FlowJoin);
+                !current.Arriving.IsEmpty && definition[current.Arriving[0].Node] is not ({ Holds: true } or FlowJoin);
             // only automatic nodes can form a loop here
-            if (isAutomatic && !seen.Add(new State(at.Waiting).Key + "!" + new State(at.Arriving).Key))
+            if (isAutomatic && !seen.Add(new State(current.Waiting).Key + "!" + new State(current.Arriving).Key))
                 continue;
-            if (at.Arriving.IsEmpty)
+            if (current.Arriving.IsEmpty)
             {
-                var settled = Join(at.Waiting);
+                var settled = FireReadyJoin(current.Waiting);
                 if (settled.Onward is { } onward)
                     open.Push(onward);
                 else
                     found.TryAdd(settled.State!.Key + settled.State.Starved, settled.State);
                 continue;
             }
-            var token = at.Arriving[0];
-            var stillArriving = at.Arriving.RemoveAt(0);
+            var token = current.Arriving[0];
+            var stillArriving = current.Arriving.RemoveAt(0);
             Visited.Add(token.Node);
             if (token.Node == host)
             {
-                open.Push((at.Waiting, stillArriving));
+                open.Push((current.Waiting, stillArriving));
                 continue;
             }
             switch (definition[token.Node])
             {
                 case { Holds: true } or FlowJoin:
-                    open.Push((at.Waiting.Add(token), stillArriving));
+                    open.Push((current.Waiting.Add(token), stillArriving));
                     break;
                 case var _ when CanChooseLater(token):
-                    open.Push((at.Waiting.Add(token), stillArriving));
+                    open.Push((current.Waiting.Add(token), stillArriving));
                     break;
                 case EndNode:
-                    open.Push((at.Waiting, stillArriving));
+                    open.Push((current.Waiting, stillArriving));
                     break;
                 case FinishNode:
                     found.TryAdd("", State.Over);
                     break;
                 case UnknownNode:
-                    found.TryAdd("parked", Parked(at.Waiting));
+                    found.TryAdd("parked", Parked(current.Waiting));
                     break;
                 case var node:
                     foreach (var ports in node.PortCombinations)
-                        if (Onward(token, ports) is { } next)
-                            open.Push((at.Waiting, stillArriving.AddRange(next)));
+                        if (TokensLeaving(token, ports) is { } next)
+                            open.Push((current.Waiting, stillArriving.AddRange(next)));
                         else
-                            found.TryAdd("parked", Parked(at.Waiting));
+                            found.TryAdd("parked", Parked(current.Waiting));
                     break;
             }
         }
@@ -315,7 +315,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private long workLeft = 1_000_000;
 
     /// <summary>Fires one join that is ready. If none is ready, the tokens stay unchanged.</summary>
-    private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) Join(ImmutableArray<Token> tokens)
+    private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) FireReadyJoin(ImmutableArray<Token> tokens)
     {
         var forks = definition.Forks;
         foreach (
@@ -326,41 +326,41 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         {
             var (node, scope) = gathered.Key;
             var mode = ((FlowJoin)definition[node]).Mode;
-            var here = gathered.ToArray();
+            var arrived = gathered.ToArray();
             var remaining = tokens.RemoveAll(token => token.Node == node && GatheringScope(token) == scope);
             var others = remaining.Where(token => IsIn(token, scope)).ToArray();
-            var coming = others
+            var stillComing = others
                 .Where(token =>
                     token.Node == node
                     || (
                         scope is null
                             ? definition.Map.CanReach(token.Node, node)
-                            : forks.CanComeTo(scope.Fork, token.Node, node)
+                            : forks.CanReachJoin(scope.Fork, token.Node, node)
                     )
                 )
                 .ToArray();
-            var gathers = scope is not null && forks.Gathers(scope.Fork, node);
-            var ends = scope is not null && forks.Ends(scope.Fork, node);
+            var gathersScope = scope is not null && forks.Gathers(scope.Fork, node);
+            var endsScope = scope is not null && forks.EndsScope(scope.Fork, node);
             var isReady = mode switch
             {
-                JoinMode.WaitAllActive => coming.Length == 0,
-                JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node)
-                    || (!gathers && coming.Length == 0),
+                JoinMode.WaitAllActive => stillComing.Length == 0,
+                JoinMode.WaitAll => arrived.Select(token => token.Via).Distinct().Count() >= definition.Map.CountIncoming(node)
+                    || (!gathersScope && stillComing.Length == 0),
                 JoinMode.WaitAny => true,
             };
-            if (!isReady && coming.Length > 0)
+            if (!isReady && stillComing.Length > 0)
                 continue;
             if (!isReady)
                 return (new State(remaining, node), null);
             if (mode == JoinMode.WaitAny)
                 foreach (
-                    var other in ends ? others
-                    : gathers ? coming
+                    var other in endsScope ? others
+                    : gathersScope ? stillComing
                     : []
                 )
                     remaining = remaining.Remove(other);
-            var onward = here[0] with { Scope = ends ? scope!.Parent : scope };
-            return Onward(onward, ["Done"]) is { } next ? (null, (remaining, next)) : (Parked(remaining), null);
+            var onward = arrived[0] with { Scope = endsScope ? scope!.Parent : scope };
+            return TokensLeaving(onward, ["Done"]) is { } next ? (null, (remaining, next)) : (Parked(remaining), null);
         }
         return (new State(tokens), null);
     }

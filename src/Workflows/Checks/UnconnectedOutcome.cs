@@ -22,14 +22,14 @@ internal sealed class UnconnectedOutcome() : ErrorCheck("unconnected-outcome")
                 continue;
             yield return Error(
                 node.Id,
-                Path(node, port),
-                $"Kết quả “{Name(node, port).Vi}” của bước “{node.Label}” chưa nối tới bước nào.",
-                $"The outcome “{Name(node, port).En}” of the step “{node.Label.En}” is not connected."
+                PathOf(node, port),
+                $"Kết quả “{NameOf(node, port).Vi}” của bước “{node.Label}” chưa nối tới bước nào.",
+                $"The outcome “{NameOf(node, port).En}” of the step “{node.Label.En}” is not connected."
             );
         }
     }
 
-    private static string Path(Node node, string port) =>
+    private static string PathOf(Node node, string port) =>
         node switch
         {
             HumanStep => $"outcomes[{port}]",
@@ -39,7 +39,7 @@ internal sealed class UnconnectedOutcome() : ErrorCheck("unconnected-outcome")
             _ => "",
         };
 
-    private static Text Name(Node node, string port) =>
+    private static Text NameOf(Node node, string port) =>
         node switch
         {
             HumanStep step when step.Outcome(port) is { } outcome => outcome.Label,

@@ -10,13 +10,13 @@ namespace Procedures.Checks;
 internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
 {
     public override IEnumerable<DefinitionProblem> Find(WorkflowGraph graph) =>
-        graph.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>().Concat(MissingLimits(graph));
+        graph.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>().Concat(CheckComparisons(graph));
 
     /// <summary>
     /// Finds comparisons without a value, which would never hold. The designer stores no value if it cannot read the
     /// typed number.
     /// </summary>
-    private IEnumerable<DefinitionProblem> MissingLimits(WorkflowGraph graph) =>
+    private IEnumerable<DefinitionProblem> CheckComparisons(WorkflowGraph graph) =>
         from mention in graph.Mentions
         from comparison in mention.Condition?.Comparisons([]) ?? []
         where

@@ -32,7 +32,7 @@ public sealed class UnitNeeds
         this.directory = directory;
         this.table = table;
         this.day = day;
-        var groups = AlikeOrganisations();
+        var groups = GroupSimilarOrganisations();
         foreach (var definition in workflows)
         {
             var users = Array.FindAll(groups, peers =>
@@ -55,10 +55,10 @@ public sealed class UnitNeeds
     /// <summary>The ids of the rules that votes and deadlines read.</summary>
     public IReadOnlyDictionary<string, Definition> Rules => rules;
 
-    private void Add(Definition definition, OrganisationId[][] users)
+    private void Add(Definition definition, OrganisationId[][] organisationGroups)
     {
         var steps = definition.HumanSteps;
-        var handlers = (
+        var assignees = (
             from step in steps
             from who in step.Who
             where who is { Role: not null, Of: not null }
@@ -71,14 +71,14 @@ public sealed class UnitNeeds
         foreach (var rule in steps.SelectMany(RulesOf).OfType<string>())
             rules.TryAdd(rule, definition);
 
-        foreach (var peers in users)
+        foreach (var peers in organisationGroups)
         {
-            var competence = table.Find(definition.Matter, peers[0], day, directory, CompetenceTargets.IsUsual);
-            foreach (var (role, place, isRestricted) in handlers)
+            var competence = table.Find(definition.Matter, peers[0], day, directory, CompetenceTargets.IsDefault);
+            foreach (var (role, place, isRestricted) in assignees)
             {
                 if (
                     PlaceOf(place, peers[0], competence, role) is not { } at
-                    || directory.IsOutside(at, day)
+                    || directory.IsProvinceOutsideSystem(at, day)
                     || directory.Roles.Find(role)?.At.Contains(TypeOf(at)) != true
                 )
                     continue;
@@ -98,7 +98,7 @@ public sealed class UnitNeeds
     }
 
     /// <summary>Similar cells of one committee have the same needs, so they are grouped and computed once.</summary>
-    private OrganisationId[][] AlikeOrganisations() =>
+    private OrganisationId[][] GroupSimilarOrganisations() =>
         [
             .. from organisation in directory.All
             where organisation.Exists(day)
@@ -109,7 +109,7 @@ public sealed class UnitNeeds
                 anchor,
                 type,
                 organisation.KindAt(day),
-                string.Join(',', organisation.MarksAt(day))
+                string.Join(',', organisation.FlagsAt(day))
             ) into peers
             select peers.ToArray(),
         ];
@@ -165,7 +165,7 @@ public sealed class UnitNeeds
 
     private bool HasSeats(Seat seat) =>
         seat.Body != Bodies.CellMeeting
-        && !directory.IsOutside(seat.Organisation, day)
+        && !directory.IsProvinceOutsideSystem(seat.Organisation, day)
         && directory.Bodies.IsAt(seat.Body, TypeOf(seat.Organisation));
 
     private string TypeOf(OrganisationId organisation) => directory.TypeAt(organisation, day);

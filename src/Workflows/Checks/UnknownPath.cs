@@ -154,15 +154,15 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             rows.Split('.', 2) is [var step, var result]
             && IsComputedResult(graph.Definition, step, $"{result}.{column}")
         )
-        || IsOfFilteredRows(graph.Definition, rows, column);
+        || IsColumnOfFilteredRows(graph.Definition, rows, column);
 
     /// <summary>Whether the members or records that a named term lists have the column.</summary>
-    private static bool IsColumnOfTerm(WorkflowGraph graph, string row, string column, int depth = 0) =>
+    private static bool IsColumnOfTerm(WorkflowGraph graph, string rowsPath, string column, int depth = 0) =>
         depth <= MaxTermDepth
-        && row.StartsWith("terms.", StringComparison.Ordinal)
-        && graph.Definition.Terms.GetValueOrDefault(row["terms.".Length..]) switch
+        && rowsPath.StartsWith("terms.", StringComparison.Ordinal)
+        && graph.Definition.Terms.GetValueOrDefault(rowsPath["terms.".Length..]) switch
         {
-            MembersTerm members => members.Has(column),
+            MembersTerm members => members.HasColumn(column),
             RecordsTerm { Give: null } records => HasColumn(graph, records.Kind, column),
             ValuesTerm { Column: null } values => values.With.ContainsKey(column)
                 || IsColumnOfTerm(graph, values.Path, column, depth + 1),
@@ -177,10 +177,10 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         graph.Facts.Rules is null || KeptRecord.Columns.Contains(column) || IsRecord(graph, $"{kind}.{column}");
 
     private static RecordKind? KindOf(WorkflowGraph graph, string kind) =>
-        RecordKinds.Find(kind) ?? (graph.Facts.Rule(OfficeRecords.RuleOf(kind))?.Content as RecordRule)?.AsKind(kind);
+        RecordKinds.Find(kind) ?? (graph.Facts.Rule(OfficeRecords.RuleIdOf(kind))?.Content as RecordRule)?.AsKind(kind);
 
     /// <summary>A column of a named term that picks rows of a step.</summary>
-    private static bool IsOfFilteredRows(Definition definition, string rows, string column) =>
+    private static bool IsColumnOfFilteredRows(Definition definition, string rows, string column) =>
         rows.Split('.') is ["terms", var name]
         && definition.Terms.GetValueOrDefault(name) is ValuesTerm { Column: null } picked
         && picked.Path.Split('.') is [var step, var list]
@@ -244,7 +244,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
                 dot < 0
                 || HasField(field.Fields, path[(dot + 1)..])
                 || ColumnTotals.ColumnOf(field.Fields, path[(dot + 1)..]) is not null
-                || field.Scores is not null && Scores.Holds(path[(dot + 1)..])
+                || field.Scores is not null && Scores.HasPath(path[(dot + 1)..])
             )
         );
     }

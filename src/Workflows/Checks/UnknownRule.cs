@@ -13,7 +13,7 @@ internal sealed class UnknownRule() : ErrorCheck("unknown-rule")
     {
         if (graph.Facts.Rules is not { } rules)
             yield break;
-        foreach (var (node, path, rule) in RulesIn(graph).Where(reference => !rules.Knows(reference.Rule)))
+        foreach (var (node, path, rule) in RulesIn(graph).Where(reference => !rules.IsKnown(reference.Rule)))
             yield return Error(
                 node,
                 path,

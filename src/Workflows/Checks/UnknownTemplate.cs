@@ -118,8 +118,8 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
 
     private static Text LabelOf(Definition definition, PrintedPaper paper, string path)
     {
-        var isOfOwnStep = path.StartsWith("step.", StringComparison.Ordinal) && paper.Of.Length > 0;
-        return NamedField.LabelOf(definition, isOfOwnStep ? paper.Of[0] + path["step".Length..] : path);
+        var readsPrintingStep = path.StartsWith("step.", StringComparison.Ordinal) && paper.Of.Length > 0;
+        return NamedField.LabelOf(definition, readsPrintingStep ? paper.Of[0] + path["step".Length..] : path);
     }
 
     private IEnumerable<DefinitionProblem> CheckHtml(
@@ -131,12 +131,12 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         var (node, path, paper) = location;
         if (paper.Html is not { } html)
             return [];
-        var name = paper.Template ?? TemplateTexts.Plain;
-        if (graph.Facts.TemplateTexts?.With(name, html).Fault(name) is { } unprintable)
+        var name = paper.Template ?? TemplateTexts.DefaultTemplate;
+        if (graph.Facts.TemplateTexts?.With(name, html).FindFault(name) is { } unprintable)
             return [ErrorOf(unprintable)];
         var template = PaperTemplate.Read(html);
         var unknown = template
-            .Places.Where(place => !PaperWords.Knows(graph.Definition, paper, place))
+            .Places.Where(place => !PaperWords.IsKnownPath(graph.Definition, paper, place))
             .Select(place => (place.Line, Label: LabelOf(graph.Definition, paper, place.Path)))
             .Select(place => new TemplateFault(
                 place.Line,
@@ -145,7 +145,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
             ));
         return
         [
-            .. template.Faults.Concat(TemplateHtml.Faults(html)).Concat(unknown).Select(ErrorOf),
+            .. template.Faults.Concat(TemplateHtml.FindFaults(html)).Concat(unknown).Select(ErrorOf),
             .. template.Parts.SelectMany(part => CheckTemplate(graph, location, part.Name, templates, [])),
         ];
 
@@ -206,6 +206,6 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         )
             yield return problem;
 
-        bool IsUnknown(TemplatePlace place) => !PaperWords.Knows(graph.Definition, paper, place);
+        bool IsUnknown(TemplatePlace place) => !PaperWords.IsKnownPath(graph.Definition, paper, place);
     }
 }

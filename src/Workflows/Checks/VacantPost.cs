@@ -23,15 +23,15 @@ public sealed record VacantPost(
         DateOnly day
     )
     {
-        var named =
+        var rolesByPlace =
             from definition in workflows
             from step in definition.HumanSteps
             from who in step.Who
             where who.Role is not null && directory.Roles.IsKnown(who.Role) && !directory.Roles.IsCasePerson(who.Role)
             where who.Of is not null && Places.IsKnown(who.Of)
             group who.Role! by (Place: who.Of!, Matter: who.Of is "decider" or "proposer" ? definition.Matter : "");
-        var needed =
-            from roles in named
+        var placesByRole =
+            from roles in rolesByPlace
             from organisation in PostCoverage
                 .PlacesOf(roles.Key.Place, roles.Key.Matter, directory, competence, day)
                 .Distinct()
@@ -40,7 +40,7 @@ public sealed record VacantPost(
             // vacant
             where directory.Roles.Find(role)!.At.Contains(directory.TypeAt(organisation, day))
             group organisation by role;
-        var posts = needed.Select(places => From(places.Key, [.. places.Distinct().Order()], directory, day));
+        var posts = placesByRole.Select(places => From(places.Key, [.. places.Distinct().Order()], directory, day));
         return [.. posts.Where(post => !post.Without.IsEmpty).OrderByDescending(post => post.Without.Length)];
     }
 

@@ -7,7 +7,7 @@ namespace Procedures.Checks;
 /// </summary>
 internal static class WorkingDays
 {
-    public static decimal Count(Duration duration) =>
+    public static decimal Estimate(Duration duration) =>
         duration.Unit switch
         {
             DeadlineUnit.WorkingDays => duration.Amount,

@@ -37,20 +37,20 @@ internal static class Astronomy
     {
         var centuries = lunation * MeanMonth / Century;
         var squared = centuries * centuries;
-        var sun = 2.5534 + 29.10535670 * lunation;
-        var moon = 201.5643 + 385.81693528 * lunation + 0.0107582 * squared;
+        var sunAnomaly = 2.5534 + 29.10535670 * lunation;
+        var moonAnomaly = 201.5643 + 385.81693528 * lunation + 0.0107582 * squared;
         var latitude = 160.7108 + 390.67050284 * lunation - 0.0016118 * squared;
         var eccentricity = 1 - 0.002516 * centuries;
 
         var moment = FirstNewMoon + MeanMonth * lunation + 0.00015437 * squared;
         foreach (var term in NewMoonTerms)
         {
-            var angle = term.Sun * sun + term.Moon * moon + term.Latitude * latitude;
+            var angle = term.Sun * sunAnomaly + term.Moon * moonAnomaly + term.Latitude * latitude;
             moment += term.Days * Math.Pow(eccentricity, Math.Abs(term.Sun)) * Sin(angle);
         }
-        var ofNode = -0.00017 * Sin(124.7746 - 1.56375588 * lunation);
-        var ofPlanets = 0.000325 * Sin(299.77 + 0.107408 * lunation) + 0.000165 * Sin(251.88 + 0.016321 * lunation);
-        return moment + ofNode + ofPlanets - EarthLag(centuries);
+        var nodeCorrection = -0.00017 * Sin(124.7746 - 1.56375588 * lunation);
+        var planetCorrection = 0.000325 * Sin(299.77 + 0.107408 * lunation) + 0.000165 * Sin(251.88 + 0.016321 * lunation);
+        return moment + nodeCorrection + planetCorrection - DeltaT(centuries);
     }
 
     /// <summary>The sun's apparent longitude, from 0 to 360 degrees.</summary>
@@ -65,7 +65,7 @@ internal static class Astronomy
     }
 
     /// <summary>An estimate of the days by which the slowing earth lags behind uniform time (ΔT).</summary>
-    private static double EarthLag(double centuries) =>
+    private static double DeltaT(double centuries) =>
         TimeSpan.FromSeconds(63 + 32 * centuries + 56 * centuries * centuries).TotalDays;
 
     private static double Sin(double degrees) => Math.Sin(double.DegreesToRadians(degrees));

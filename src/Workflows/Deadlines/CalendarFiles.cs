@@ -10,23 +10,23 @@ internal static class CalendarFiles
 {
     public static WorkingCalendar Read(IEnumerable<string> jsonTexts)
     {
-        var byKind = jsonTexts.ToLookup(ListsHolidays);
-        var years = byKind[false].Select(Parse<YearFile>).ToList();
+        var filesByIsHolidayList = jsonTexts.ToLookup(ListsHolidays);
+        var years = filesByIsHolidayList[false].Select(Parse<YearFile>).ToList();
         if (years.GroupBy(year => year.Year).FirstOrDefault(same => same.Count() > 1) is { } duplicate)
             throw new FormatException(
                 string.Create(CultureInfo.InvariantCulture, $"two calendar files for the year {duplicate.Key}")
             );
-        var holidays = byKind[true].SelectMany(json => Parse<HolidayFile>(json).Holidays).ToList();
+        var holidays = filesByIsHolidayList[true].SelectMany(json => Parse<HolidayFile>(json).Holidays).ToList();
         if (holidays.Find(holiday => !holiday.HasValidDate()) is { } invalid)
             throw new FormatException($"the holiday '{invalid.En}' has no valid date");
 
-        var settled = years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
+        var settledYears = years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
         var rowsOfFiles = years.SelectMany(RowsOf).ToList();
         var computed = Holiday
             .RowsUntil(Steps.TypedDay.LastYear, holidays)
-            .Where(row => !settled.Contains(row.Day.Year))
+            .Where(row => !settledYears.Contains(row.Day.Year))
             .ExceptBy(rowsOfFiles.Select(row => row.Day), row => row.Day);
-        return WorkingCalendar.Create(rowsOfFiles.Concat(computed), settled);
+        return WorkingCalendar.Create(rowsOfFiles.Concat(computed), settledYears);
     }
 
     private static bool ListsHolidays(string json) => Parse<JsonObject>(json).ContainsKey("holidays");

@@ -16,7 +16,7 @@ public sealed record CalendarEdit(OrganisationId? Organisation, DateOnly Day, Ca
 public sealed class Calendars
 {
     private readonly FrozenDictionary<OrganisationId, ImmutableArray<CalendarEdit>> editsByOrganisation;
-    private readonly ConcurrentDictionary<string, WorkingCalendar> merged = [];
+    private readonly ConcurrentDictionary<string, WorkingCalendar> mergedCache = [];
 
     /// <exception cref="ArgumentException">Two edits of one organisation and day.</exception>
     public Calendars(WorkingCalendar files, IEnumerable<CalendarEdit> edits)
@@ -25,7 +25,7 @@ public sealed class Calendars
         Edits = [.. edits.OrderBy(edit => edit.Day).ThenBy(edit => edit.Organisation?.Value ?? 0)];
         if (Edits.DistinctBy(edit => (edit.Organisation, edit.Day)).Count() != Edits.Length)
             throw new ArgumentException("Each date can be entered only once per organisation.", nameof(edits));
-        Province = files.Edited([.. Edits.Where(edit => edit.Organisation is null)]);
+        Province = files.WithEdits([.. Edits.Where(edit => edit.Organisation is null)]);
         editsByOrganisation = Edits
             .Where(edit => edit.Organisation is not null)
             .GroupBy(edit => edit.Organisation!.Value)
@@ -56,8 +56,8 @@ public sealed class Calendars
             .ToArray();
         return layers.Length == 0
             ? Province
-            : merged.GetOrAdd(string.Join('/', layers), _ =>
-                layers.Aggregate(Province, (calendar, layer) => calendar.Edited(editsByOrganisation[layer]))
+            : mergedCache.GetOrAdd(string.Join('/', layers), _ =>
+                layers.Aggregate(Province, (calendar, layer) => calendar.WithEdits(editsByOrganisation[layer]))
             );
     }
 
@@ -67,16 +67,16 @@ public sealed class Calendars
 
     /// <summary>Returns a copy with this edit, which replaces any edit of the same organisation and day.</summary>
     public Calendars With(CalendarEdit edit) =>
-        new(Files, [.. Edits.Where(other => !IsOf(other, edit.Organisation, edit.Day)), edit]);
+        new(Files, [.. Edits.Where(other => !Matches(other, edit.Organisation, edit.Day)), edit]);
 
     /// <summary>Returns a copy without the edit of this organisation and day.</summary>
     public Calendars Without(OrganisationId? organisation, DateOnly day) =>
-        new(Files, Edits.Where(other => !IsOf(other, organisation, day)));
+        new(Files, Edits.Where(other => !Matches(other, organisation, day)));
 
     /// <summary>Returns the edit of the day for exactly this organisation, not an inherited one.</summary>
     public CalendarEdit? EditOf(OrganisationId? organisation, DateOnly day) =>
-        Edits.FirstOrDefault(edit => IsOf(edit, organisation, day));
+        Edits.FirstOrDefault(edit => Matches(edit, organisation, day));
 
-    private static bool IsOf(CalendarEdit edit, OrganisationId? organisation, DateOnly day) =>
+    private static bool Matches(CalendarEdit edit, OrganisationId? organisation, DateOnly day) =>
         edit.Organisation == organisation && edit.Day == day;
 }

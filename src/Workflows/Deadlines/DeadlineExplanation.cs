@@ -55,13 +55,13 @@ public sealed record DeadlineExplanation(
 
         if (off.Length > 0)
         {
-            vi += ", bỏ " + Days(off, start.Year, Language.Vietnamese);
-            en += ", excluding " + Days(off, start.Year, Language.English);
+            vi += ", bỏ " + FormatDays(off, start.Year, Language.Vietnamese);
+            en += ", excluding " + FormatDays(off, start.Year, Language.English);
         }
         if (makeUp.Length > 0)
         {
-            vi += (off.Length > 0 ? "; tính " : ", tính ") + Days(makeUp, start.Year, Language.Vietnamese);
-            en += (off.Length > 0 ? "; including " : ", including ") + Days(makeUp, start.Year, Language.English);
+            vi += (off.Length > 0 ? "; tính " : ", tính ") + FormatDays(makeUp, start.Year, Language.Vietnamese);
+            en += (off.Length > 0 ? "; including " : ", including ") + FormatDays(makeUp, start.Year, Language.English);
         }
         if (provisional)
         {
@@ -72,7 +72,7 @@ public sealed record DeadlineExplanation(
     }
 
     /// <summary>Lists days. Three or more in a row are written as a range. The year is shown if it differs from the start's.</summary>
-    private static string Days(ImmutableArray<DateOnly> days, int startYear, Language language)
+    private static string FormatDays(ImmutableArray<DateOnly> days, int startYear, Language language)
     {
         var parts = new List<string>();
         for (var i = 0; i < days.Length; )
@@ -82,18 +82,18 @@ public sealed record DeadlineExplanation(
                 end++;
             if (end - i >= 2)
             {
-                parts.Add(Day(days[i]) + "–" + Day(days[end]));
+                parts.Add(FormatDay(days[i]) + "–" + FormatDay(days[end]));
                 i = end + 1;
             }
             else
             {
-                parts.Add(Day(days[i]));
+                parts.Add(FormatDay(days[i]));
                 i++;
             }
         }
         return string.Join(", ", parts);
 
-        string Day(DateOnly day) =>
+        string FormatDay(DateOnly day) =>
             day.ToString(
                 day.Year == startYear ? language.Say("d/M", "d MMMM") : language.Say("d/M/yyyy", "d MMMM yyyy"),
                 CultureInfo.InvariantCulture

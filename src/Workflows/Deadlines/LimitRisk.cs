@@ -11,7 +11,7 @@ namespace Procedures.Deadlines;
 public sealed record LimitRisk(TimeLimit Limit, int? DaysNeeded)
 {
     /// <summary>The rule that says at how many remaining working days a limit counts as due soon.</summary>
-    public const string FewDaysRule = "digest.due-soon";
+    public const string DueSoonRule = "digest.due-soon";
 
     /// <summary>The reason, to be shown after the name and the day of the limit.</summary>
     [JsonIgnore]
@@ -36,10 +36,10 @@ public sealed record LimitRisk(TimeLimit Limit, int? DaysNeeded)
     {
         if (Shortfall.Find(step, limits, definition, today, calendar, ruleInForce) is { } shortfall)
             return new(shortfall.Limit, shortfall.DaysNeeded);
-        var fewDays = ruleInForce(FewDaysRule)?.Duration.Duration.Amount ?? 0;
-        var near = limits.All.FirstOrDefault(limit =>
-            limit.Statutory && limit.Due >= today && limit.DaysLeft(today, calendar) <= fewDays
+        var dueSoonDays = ruleInForce(DueSoonRule)?.Duration.Duration.Amount ?? 0;
+        var dueSoon = limits.All.FirstOrDefault(limit =>
+            limit.Statutory && limit.Due >= today && limit.DaysLeft(today, calendar) <= dueSoonDays
         );
-        return near is null ? null : new(near, DaysNeeded: null);
+        return dueSoon is null ? null : new(dueSoon, DaysNeeded: null);
     }
 }

@@ -26,8 +26,8 @@ internal readonly record struct ReminderPlan(
     /// <summary>Returns the rows that apply on a day; null if there are none, or if the preset has no value then.</summary>
     public ReminderSchedule? Find(RuleBook rules, DateOnly on, string? province)
     {
-        if (Designed is { } own)
-            return own;
+        if (Designed is { } inline)
+            return inline;
         return Preset is not null && rules.TryAt(Preset, on, out var rule, province)
             ? (rule.Content as ReminderScheduleRule)?.Ladder
             : null;
@@ -35,9 +35,9 @@ internal readonly record struct ReminderPlan(
 
     public bool IsSameAs(ReminderPlan other)
     {
-        if (Designed is not { } own || other.Designed is not { } others)
+        if (Designed is not { } schedule || other.Designed is not { } otherSchedule)
             return Designed is null && other.Designed is null && Preset == other.Preset;
-        return own.Rungs.Length == others.Rungs.Length
-            && own.Rungs.Zip(others.Rungs).All(pair => pair.First.IsSameAs(pair.Second));
+        return schedule.Rungs.Length == otherSchedule.Rungs.Length
+            && schedule.Rungs.Zip(otherSchedule.Rungs).All(pair => pair.First.IsSameAs(pair.Second));
     }
 }

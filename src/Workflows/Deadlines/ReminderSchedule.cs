@@ -87,8 +87,8 @@ public sealed record ReminderSchedule(string Id, ImmutableArray<ScheduledReminde
     {
         foreach (var scheduled in Rungs)
         {
-            var day = scheduled.OnDay is { } ofMonth
-                ? FirstAfter(due, ofMonth)
+            var day = scheduled.OnDay is { } dayOfMonth
+                ? FirstAfter(due, dayOfMonth)
                 : DeadlineArithmetic.Due(due, new(scheduled.Offset, scheduled.Unit), calendar);
             yield return (
                 scheduled.Offset > 0 ? calendar.FirstWorkingDayOnOrAfter(day) : calendar.LastWorkingDayOnOrBefore(day),
@@ -104,12 +104,12 @@ public sealed record ReminderSchedule(string Id, ImmutableArray<ScheduledReminde
         Reminders(due, calendar).OrderBy(reminder => (reminder.On, reminder.Rung.Note is not null));
 
     /// <summary>Returns the first such day of a month after the due date. In a month that is too short, the last day is used.</summary>
-    private static DateOnly FirstAfter(DateOnly due, int ofMonth)
+    private static DateOnly FirstAfter(DateOnly due, int dayOfMonth)
     {
-        var day = In(due);
-        return day > due ? day : In(due.AddMonths(1));
+        var day = DayIn(due);
+        return day > due ? day : DayIn(due.AddMonths(1));
 
-        DateOnly In(DateOnly month) =>
-            new(month.Year, month.Month, Math.Min(ofMonth, DateTime.DaysInMonth(month.Year, month.Month)));
+        DateOnly DayIn(DateOnly month) =>
+            new(month.Year, month.Month, Math.Min(dayOfMonth, DateTime.DaysInMonth(month.Year, month.Month)));
     }
 }

@@ -19,7 +19,7 @@ public sealed record SampleDeadline(
     /// <param name="start">the sample date, used for the opening of the step and for every date that is not
     /// given</param>
     /// <param name="given">values by their paths</param>
-    public static (SampleDeadline? Tried, Refusal? Refusal) Try(
+    public static (SampleDeadline? Tried, Refusal? Refusal) Compute(
         JsonElement deadline,
         DateOnly start,
         ImmutableSortedDictionary<string, JsonElement> given,
@@ -31,7 +31,7 @@ public sealed record SampleDeadline(
         var problems = new List<DefinitionProblem>();
         var settings = DeadlineReader.Read(new Source(deadline, "deadline", problems));
         if (settings is null || settings is { Rule: null, Due: null, Lasts.IsEmpty: true })
-            return (null, problems is [var first, ..] ? Refusal.ForField("lasts", "invalid", first.Sentence) : Unknown);
+            return (null, problems is [var first, ..] ? Refusal.ForField("lasts", "invalid", first.Sentence) : UnknownRule);
         var values = new PreviewValues(start, given, rules, calendar, province);
         var inputPaths = (settings.Due ?? settings.From)
             ?.References.Where(reference => !reference.IsRule && !PreviewValues.IsKnown(reference.Name))
@@ -40,7 +40,7 @@ public sealed record SampleDeadline(
             .ToImmutableArray()
             ?? [];
         DateOnly? due = null;
-        var explanation = Missing;
+        var explanation = MissingValues;
         if (settings.Due is { } term)
         {
             if (term.Evaluate(values).Day is { } day)
@@ -49,7 +49,7 @@ public sealed record SampleDeadline(
         else if ((settings.From is null ? start : settings.From.Evaluate(values).Day) is { } from)
         {
             if (LengthOf(settings, from, values, rules, province) is not { } length)
-                return (null, Unknown);
+                return (null, UnknownRule);
             var counted = DeadlineArithmetic.Explain(from, length, calendar);
             (due, explanation) = (counted.Due, new Text(counted.Vi, counted.En));
         }
@@ -77,12 +77,12 @@ public sealed record SampleDeadline(
         );
     }
 
-    private static readonly Text Missing = new(
+    private static readonly Text MissingValues = new(
         "Nhập các giá trị còn thiếu để xem ngày đến hạn.",
         "Fill in the missing values to see the due date."
     );
 
-    private static readonly Refusal Unknown = Refusal.ForField(
+    private static readonly Refusal UnknownRule = Refusal.ForField(
         "rule",
         "unknown-rule",
         new("Không có quy định về thời hạn này vào ngày đó.", "This deadline rule is not in force on that date.")

@@ -27,7 +27,7 @@ public sealed record Shortfall(TimeLimit Limit, int DaysNeeded)
     )
     {
         var stepLimit = limits.All.FirstOrDefault(limit => limit.Kind == LimitKind.Step);
-        var daysOfStep = Math.Max(0, stepLimit?.DaysLeft(today, calendar) ?? 0);
+        var daysLeftInStep = Math.Max(0, stepLimit?.DaysLeft(today, calendar) ?? 0);
         foreach (var limit in limits.All.Where(limit => limit is { Kind: LimitKind.Span, Statutory: true }))
         {
             var span = definition.Spans.FirstOrDefault(candidate => candidate.Id == limit.Of);
@@ -36,8 +36,8 @@ public sealed record Shortfall(TimeLimit Limit, int DaysNeeded)
                 continue;
             var paths = new SpanPaths(definition, span, rule => (ruleInForce(rule)?.Content as DurationRule)?.Duration);
             var daysAfter = (int)paths.DaysAfter(step).DefaultIfEmpty().Min();
-            if (daysAfter > 0 && daysOfStep + daysAfter > daysLeft)
-                return new(limit, daysOfStep + daysAfter);
+            if (daysAfter > 0 && daysLeftInStep + daysAfter > daysLeft)
+                return new(limit, daysLeftInStep + daysAfter);
         }
         return null;
     }

@@ -14,17 +14,17 @@ internal sealed class SpanPaths(Definition definition, Span span, Func<string, D
     /// <summary>A workflow can have too many paths to walk. After this many steps, the sums found so far are used.</summary>
     private const int MaxSteps = 20_000;
 
-    private int walked;
+    private int stepsVisited;
 
     /// <summary>Returns the working days of each path from the step that starts the span.</summary>
-    public IEnumerable<decimal> DaysFromStart(string start) => Sums(start, new Passed([start], []));
+    public IEnumerable<decimal> DaysFromStart(string start) => DaysOfPathsAfter(start, new Passed([start], []));
 
     /// <summary>Returns the working days of each path after a step inside the span.</summary>
     public IEnumerable<decimal> DaysAfter(string step)
     {
         if (EndsSpan(step))
             return [0];
-        return Sums(step, new Passed([step], InternalDeadline(step)?.Rule is { } rule ? [rule] : []));
+        return DaysOfPathsAfter(step, new Passed([step], InternalDeadline(step)?.Rule is { } rule ? [rule] : []));
     }
 
     /// <summary>
@@ -33,9 +33,9 @@ internal sealed class SpanPaths(Definition definition, Span span, Func<string, D
     /// </summary>
     private sealed record Passed(ImmutableHashSet<string> Steps, ImmutableHashSet<string> Rules);
 
-    private IEnumerable<decimal> Sums(string node, Passed passed)
+    private IEnumerable<decimal> DaysOfPathsAfter(string node, Passed passed)
     {
-        if (++walked > MaxSteps)
+        if (++stepsVisited > MaxSteps)
             yield break;
         foreach (var next in NextOnMainPath(node).Where(next => !passed.Steps.Contains(next)))
         {
@@ -46,7 +46,7 @@ internal sealed class SpanPaths(Definition definition, Span span, Func<string, D
                 newRule is null ? passed.Rules : passed.Rules.Add(newRule)
             );
             var daysOfStep = DaysOf(newRule) ?? LongestTypedLength(deadline);
-            foreach (var daysAfter in EndsSpan(next) ? [0] : Sums(next, passedNext))
+            foreach (var daysAfter in EndsSpan(next) ? [0] : DaysOfPathsAfter(next, passedNext))
                 yield return daysOfStep + daysAfter;
         }
     }
@@ -67,8 +67,8 @@ internal sealed class SpanPaths(Definition definition, Span span, Func<string, D
             : null;
 
     private static decimal LongestTypedLength(StepDeadline? deadline) =>
-        deadline?.Lasts.Select(typed => WorkingDays.Count(typed.Length)).DefaultIfEmpty().Max() ?? 0;
+        deadline?.Lasts.Select(typed => WorkingDays.Estimate(typed.Length)).DefaultIfEmpty().Max() ?? 0;
 
     private decimal? DaysOf(string? rule) =>
-        rule is not null && lengthOfRule(rule) is { } length ? WorkingDays.Count(length) : null;
+        rule is not null && lengthOfRule(rule) is { } length ? WorkingDays.Estimate(length) : null;
 }

@@ -34,7 +34,7 @@ public sealed class WorkingCalendar
     public ImmutableArray<CalendarRow> Rows { get; }
 
     /// <summary>A hash of each row's date, kind and provisional flag, and of the confirmed years. Names and sources are not in it.</summary>
-    public string Version => field ??= Fingerprint();
+    public string Version => field ??= ComputeHash();
 
     /// <summary>Reads calendar files, one year each: <c>{year, provisional, rows: [{day, kind, vi, en, source, state, provisional?}]}</c>.</summary>
     /// <remarks>A file <c>{holidays: […]}</c> gives provisional rows to every year without a notice.</remarks>
@@ -68,11 +68,11 @@ public sealed class WorkingCalendar
     /// is not counted. For
     /// zero it is returned as it is, even if it is a day off.
     /// </summary>
-    public DateOnly AddWorkingDays(DateOnly from, int n)
+    public DateOnly AddWorkingDays(DateOnly from, int days)
     {
-        var step = Math.Sign(n);
+        var step = Math.Sign(days);
         var day = from;
-        for (var left = Math.Abs(n); left > 0; )
+        for (var left = Math.Abs(days); left > 0; )
         {
             day = day.AddDays(step);
             if (IsWorkingDay(day))
@@ -134,13 +134,13 @@ public sealed class WorkingCalendar
     /// <summary>
     /// Returns a copy in which these years count as officially confirmed. Their provisional rows are removed.
     /// </summary>
-    public WorkingCalendar Confirmed(IReadOnlyCollection<int> years) =>
+    public WorkingCalendar WithConfirmedYears(IReadOnlyCollection<int> years) =>
         years.Count == 0
             ? this
             : new(Rows.Where(row => !row.Provisional || !years.Contains(row.Day.Year)), settledYears.Union(years));
 
     /// <summary>Returns a copy with these edits, each for a different day.</summary>
-    internal WorkingCalendar Edited(ImmutableArray<CalendarEdit> edits)
+    internal WorkingCalendar WithEdits(ImmutableArray<CalendarEdit> edits)
     {
         if (edits.IsEmpty)
             return this;
@@ -155,7 +155,7 @@ public sealed class WorkingCalendar
     /// <summary>Returns a copy without the row of this day, if there is one.</summary>
     public WorkingCalendar Without(DateOnly day) => new(Rows.Where(row => row.Day != day), settledYears);
 
-    private string Fingerprint()
+    private string ComputeHash()
     {
         var text = new StringBuilder();
         foreach (var year in settledYears.Order())

@@ -36,13 +36,13 @@ public sealed record AccessPolicy(ImmutableArray<string> Never, string? AfterClo
         source.IsObject
             ? new(source["never"].Texts, source["afterClose"].Text is { Length: > 0 } rule ? rule : null)
             {
-                Knows = BySteps(source["knows"]),
-                Sees = BySteps(source["sees"]),
+                Knows = ReadListsByStep(source["knows"]),
+                Sees = ReadListsByStep(source["sees"]),
                 IsPersonnel = source["personnel"].Flag,
             }
             : null;
 
-    private static FrozenDictionary<string, ImmutableArray<string>> BySteps(Source source) =>
+    private static FrozenDictionary<string, ImmutableArray<string>> ReadListsByStep(Source source) =>
         source.IsObject
             ? source
                 .Json.EnumerateObject()
@@ -65,7 +65,7 @@ public sealed record PassingClass(string Until, Confidentiality Then)
         var then = DefinitionReader.ReadConfidentiality(source["then"]) ?? Confidentiality.B;
         if (then.IsNeedToKnow())
             source["then"]
-                .Error(
+                .ReportError(
                     "Mức bảo mật về sau phải thấp hơn mức ban đầu.",
                     "The later confidentiality level must be lower than the initial one."
                 );

@@ -28,12 +28,12 @@ public abstract record Condition
     public virtual int? FailingRow(IValues values) => null;
 
     /// <summary>Returns the values for the failure message: those of the failing row if there is one, else the given values.</summary>
-    public virtual IValues WhereItFails(IValues values) => values;
+    public virtual IValues ValuesAtFailure(IValues values) => values;
 
     /// <summary>Reads a condition. For invalid input it throws a <see cref="DefinitionException"/> with the JSON path.</summary>
     public static Condition Parse(JsonElement json, string path = "$") => ConditionJson.Parse(json, path);
 
-    internal static ObjectValue Row(Value item) =>
+    internal static ObjectValue AsRow(Value item) =>
         item as ObjectValue
         ?? new ObjectValue(JsonSerializer.SerializeToElement(new JsonObject { ["row"] = item.ToJson() }));
 }
@@ -49,8 +49,8 @@ public sealed record All(ImmutableArray<Condition> Conditions) : Condition
     public override int? FailingRow(IValues values) =>
         Conditions.FirstOrDefault(condition => !condition.Holds(values))?.FailingRow(values);
 
-    public override IValues WhereItFails(IValues values) =>
-        Conditions.FirstOrDefault(condition => !condition.Holds(values))?.WhereItFails(values) ?? values;
+    public override IValues ValuesAtFailure(IValues values) =>
+        Conditions.FirstOrDefault(condition => !condition.Holds(values))?.ValuesAtFailure(values) ?? values;
 
     public override IEnumerable<Reference> References => Conditions.SelectMany(condition => condition.References);
 
@@ -103,13 +103,13 @@ public sealed record Each(string Path, Condition That) : Condition
     {
         var items = values.GetValue(Path).Items;
         for (var i = 0; i < items.Length; i++)
-            if (!That.Holds(values.InRow(Row(items[i]))))
+            if (!That.Holds(values.InRow(AsRow(items[i]))))
                 return i;
         return null;
     }
 
-    public override IValues WhereItFails(IValues values) =>
-        FailingRow(values) is { } row ? values.InRow(Row(values.GetValue(Path).Items[row])) : values;
+    public override IValues ValuesAtFailure(IValues values) =>
+        FailingRow(values) is { } row ? values.InRow(AsRow(values.GetValue(Path).Items[row])) : values;
 
     public override IEnumerable<Reference> References =>
         [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
@@ -124,7 +124,7 @@ public sealed record Each(string Path, Condition That) : Condition
 public sealed record Some(string Path, Condition That) : Condition
 {
     public override bool Holds(IValues values) =>
-        values.GetValue(Path).Items.Any(item => That.Holds(values.InRow(Row(item))));
+        values.GetValue(Path).Items.Any(item => That.Holds(values.InRow(AsRow(item))));
 
     public override IEnumerable<Reference> References =>
         [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];

@@ -30,22 +30,22 @@ internal static class ConditionJson
         if (json.TryGetProperty("not", out var not))
             return new Not(Parse(not, $"{path}.not"));
         if (json.TryGetProperty("each", out var each))
-            return new Each(TermJson.Text(each, $"{path}.each"), ParseRowCondition(json, path));
+            return new Each(TermJson.ParseText(each, $"{path}.each"), ParseRowCondition(json, path));
         if (json.TryGetProperty("some", out var some))
-            return new Some(TermJson.Text(some, $"{path}.some"), ParseRowCondition(json, path));
+            return new Some(TermJson.ParseText(some, $"{path}.some"), ParseRowCondition(json, path));
         if (!json.TryGetProperty("field", out var field))
             throw new DefinitionException(path, "Điều kiện này chưa chọn dạng nào.", "Choose a condition type.");
 
         var term = Term.Parse(field, $"{path}.field");
-        var name = json.TryGetProperty("op", out var op) ? TermJson.Text(op, $"{path}.op") : "";
-        var found = Array.FindIndex(Operators, pair => pair.Name == name);
-        if (found < 0)
+        var name = json.TryGetProperty("op", out var op) ? TermJson.ParseText(op, $"{path}.op") : "";
+        var operatorIndex = Array.FindIndex(Operators, pair => pair.Name == name);
+        if (operatorIndex < 0)
             throw new DefinitionException(
                 $"{path}.op",
                 $"Không có phép so sánh “{name}”.",
                 $"There is no operator “{name}”."
             );
-        var @operator = Operators[found].Operator;
+        var @operator = Operators[operatorIndex].Operator;
         if (@operator is Operator.IsEmpty or Operator.IsNotEmpty)
             return new Compare(term, @operator, null);
         if (!json.TryGetProperty("value", out var value))
@@ -62,7 +62,7 @@ internal static class ConditionJson
         if (json.ValueKind != JsonValueKind.Object)
             return new LiteralTerm(json.Clone());
         return json.TryGetProperty("field", out var field)
-            ? new PathTerm(TermJson.Text(field, $"{path}.field"))
+            ? new PathTerm(TermJson.ParseText(field, $"{path}.field"))
             : Term.Parse(json, path);
     }
 

@@ -171,11 +171,11 @@ public sealed record Definition
     /// Checks whether this outcome of the step creates the paper of a dossier line: the paper is issued or printed
     /// there. Nobody can have checked such a paper before.
     /// </summary>
-    public bool Makes(HumanStep step, string outcome, string code) =>
-        step.Issues?.Code == code || Prints(step, outcome, code);
+    public bool CreatesPaper(HumanStep step, string outcome, string code) =>
+        step.Issues?.Code == code || PrintsPaper(step, outcome, code);
 
     /// <summary>Checks whether the step prints the paper of a dossier line: with a decision, or as a paper that this outcome needs.</summary>
-    internal bool Prints(HumanStep step, string outcome, string code)
+    internal bool PrintsPaper(HumanStep step, string outcome, string code)
     {
         var isNeeded =
             step.Issues?.Code != code && step.Dossier.Any(line => line.Code == code && line.Outcomes.Contains(outcome));
@@ -220,7 +220,7 @@ public sealed record DailyStart(Condition Members, Term On, ImmutableArray<strin
 public sealed record RulesOn(ImmutableArray<string> Rules, Term On)
 {
     /// <summary>Checks whether the rule id matches one of the patterns.</summary>
-    public bool Names(string rule) =>
+    public bool Matches(string rule) =>
         Rules.Any(pattern =>
             pattern.EndsWith('*') ? rule.StartsWith(pattern[..^1], StringComparison.Ordinal) : rule == pattern
         );
@@ -296,7 +296,7 @@ public sealed record Span(
         bool LeadsToEnd(string node) => Until.Any(end => Leads(node, end.Split('.')[0]));
 
         bool IsParallelBranch(Line line) =>
-            definition.Forks.Opens(line.From) && LeadsToEnd(line.From) && !LeadsToEnd(line.To) && Leads(line.To, step);
+            definition.Forks.OpensScope(line.From) && LeadsToEnd(line.From) && !LeadsToEnd(line.To) && Leads(line.To, step);
     }
 }
 
@@ -377,24 +377,24 @@ public enum Confidentiality
 public sealed class LineMap
 {
     private readonly FrozenDictionary<(string Node, string Port), ImmutableArray<Line>> from;
-    private readonly FrozenDictionary<string, int> incoming;
-    private readonly ILookup<string, string> next;
-    private readonly ILookup<string, string> onward;
-    private readonly Reach reach;
-    private readonly Reach forward;
+    private readonly FrozenDictionary<string, int> incomingCounts;
+    private readonly ILookup<string, string> targetsWithReturns;
+    private readonly ILookup<string, string> forwardTargets;
+    private readonly Reach reachWithReturns;
+    private readonly Reach forwardReach;
 
     public LineMap(IEnumerable<string> nodes, ImmutableArray<Line> lines, IEnumerable<(string From, string To)> returns)
     {
         from = lines
             .GroupBy(line => (line.From, line.Port))
             .ToFrozenDictionary(group => group.Key, group => group.ToImmutableArray());
-        incoming = lines.GroupBy(line => line.To).ToFrozenDictionary(group => group.Key, group => group.Count());
+        incomingCounts = lines.GroupBy(line => line.To).ToFrozenDictionary(group => group.Key, group => group.Count());
         var edges = lines.Where(line => line.Port != HumanStep.Overdue).Select(line => (line.From, line.To)).ToArray();
-        next = edges.Concat(returns).ToLookup(pair => pair.Item1, pair => pair.Item2);
-        onward = edges.ToLookup(pair => pair.From, pair => pair.To);
+        targetsWithReturns = edges.Concat(returns).ToLookup(pair => pair.Item1, pair => pair.Item2);
+        forwardTargets = edges.ToLookup(pair => pair.From, pair => pair.To);
         string[] ids = [.. nodes];
-        reach = new Reach(ids, next);
-        forward = new Reach(ids, onward);
+        reachWithReturns = new Reach(ids, targetsWithReturns);
+        forwardReach = new Reach(ids, forwardTargets);
     }
 
     internal static LineMap Create(IReadOnlyDictionary<string, Node> nodes, ImmutableArray<Line> lines)
@@ -411,28 +411,28 @@ public sealed class LineMap
     public ImmutableArray<Line> From(string node, string port) =>
         from.TryGetValue((node, port), out var lines) ? lines : [];
 
-    public int Incoming(string node) => incoming.GetValueOrDefault(node);
+    public int CountIncoming(string node) => incomingCounts.GetValueOrDefault(node);
 
     /// <summary>
     /// Checks whether a token at <paramref name="node"/> can reach <paramref name="target"/> by lines and returns. A node reaches itself
     /// only through a loop.
     /// </summary>
-    public bool CanReach(string node, string target) => reach.Leads(node, target);
+    public bool CanReach(string node, string target) => reachWithReturns.Leads(node, target);
 
     /// <summary>Whether the lines alone, without returns, lead from one node to the other.</summary>
-    public bool Leads(string node, string target) => forward.Leads(node, target);
+    public bool Leads(string node, string target) => forwardReach.Leads(node, target);
 
     /// <summary>Whether lines lead from the first node to the target, and all of them pass the step.</summary>
     internal bool MustPass(string first, string step, string target)
     {
         if (step == target || !Leads(first, target))
             return false;
-        return !Reach.Search([first], node => node == step ? [] : onward[node]).Contains(target);
+        return !Reach.Search([first], node => node == step ? [] : forwardTargets[node]).Contains(target);
     }
 
     /// <summary>Returns the target of each line that leaves the node, except the overdue lines.</summary>
-    public IEnumerable<string> Onward(string node) => onward[node];
+    public IEnumerable<string> Onward(string node) => forwardTargets[node];
 
     /// <summary>Returns the targets of the node's lines and of its returns, except the overdue lines.</summary>
-    public IEnumerable<string> OnwardOrBack(string node) => next[node];
+    public IEnumerable<string> OnwardOrBack(string node) => targetsWithReturns[node];
 }

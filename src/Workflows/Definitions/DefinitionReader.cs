@@ -14,7 +14,7 @@ internal sealed class DefinitionReader(Source source)
     {
         var root = source["root"];
         if (root["type"].Text is not "Elsa.Flowchart")
-            root.Error("Tệp này không có sơ đồ quy trình.", "The file does not contain a workflow.");
+            root.ReportError("Tệp này không có sơ đồ quy trình.", "The file does not contain a workflow.");
 
         var nodes = ReadNodes(root["activities"]);
         var bends = new Dictionary<Line, ImmutableArray<Spot>>();
@@ -24,20 +24,20 @@ internal sealed class DefinitionReader(Source source)
             source["id"].Text ?? "",
             source["version"].Whole ?? 1,
             Procedure["prefix"].Text ?? "",
-            StepReader.Class(Procedure).Text
+            StepReader.FindClassSource(Procedure).Text
         );
         var role = RequestWorkflow.ReadRole(Procedure["request"], head, nodes);
         foreach (var configured in nodes.Values.OfType<HumanStep>().ToArray())
         {
             var step = configured.WithReturnTargets(lines, nodes);
-            nodes[step.Id] = role is null ? step.Within(head) : RequestWorkflow.Adapt(step, role.Value, head);
+            nodes[step.Id] = role is null ? step.InProcedure(head) : RequestWorkflow.Adapt(step, role.Value, head);
         }
         if (nodes.Count == 0)
-            root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
+            root["activities"].ReportError("Quy trình chưa có bước nào.", "The procedure has no steps.");
 
-        var all = nodes.ToFrozenDictionary();
+        var frozenNodes = nodes.ToFrozenDictionary();
         var map = LineMap.Create(nodes, lines);
-        var @class = ReadConfidentiality(StepReader.Class(Procedure)) ?? Confidentiality.B;
+        var @class = ReadConfidentiality(StepReader.FindClassSource(Procedure)) ?? Confidentiality.B;
         var id = source["definitionId"].RequiredText("definitionId");
         var name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text);
         var about = source["description"].Text is { } description
@@ -81,14 +81,14 @@ internal sealed class DefinitionReader(Source source)
                 .. Procedure["papers"].Items.Select(ReadPaper),
             ],
             Overrides = Procedure["overrides"].IsNothing ? null : Procedure["overrides"].Json.Clone(),
-            Nodes = all,
+            Nodes = frozenNodes,
             Sources = new(
                 root["activities"].Json.ValueKind == JsonValueKind.Array ? root["activities"].Json.Clone() : default
             ),
             Lines = lines,
             First = first,
             Map = map,
-            Forks = new Forks(all, map),
+            Forks = new Forks(frozenNodes, map),
             Layout = LayoutReader.Read(source, nodes, lines, bends, first),
         };
     }
@@ -99,8 +99,8 @@ internal sealed class DefinitionReader(Source source)
             return null;
         if (Enum.TryParse<Confidentiality>(text, out var found) && Enum.IsDefined(found))
             return found;
-        source.Error($"Không có mức bảo mật “{text}”.", $"Unknown confidentiality level “{text}”. Use A, B or C.");
-        return NeedToKnow.From;
+        source.ReportError($"Không có mức bảo mật “{text}”.", $"Unknown confidentiality level “{text}”. Use A, B or C.");
+        return NeedToKnow.LowestRestrictedClass;
     }
 
     private static DossierLine ReadDossierLine(Source line)
@@ -132,18 +132,18 @@ internal sealed class DefinitionReader(Source source)
                 ? new DailyStart(members, on, daily["once"].Texts)
                 : null;
         if (daily.IsObject && dailyStart is null)
-            daily.Error(
+            daily.ReportError(
                 "Việc mở hồ sơ hằng ngày cần điều kiện chọn đảng viên và ngày mở.",
                 "To open cases daily, set a member filter and an opening date."
             );
-        return new StartRule(StepReader.Who(source["who"]), dailyStart)
+        return new StartRule(StepReader.ReadWhoList(source["who"]), dailyStart)
         {
             Openings = [.. source["openings"].Items.Select(Opening.Read).OfType<Opening>()],
             Single = source["single"].IsNothing || source["single"].Flag,
             Every = Opening.ReadEvery(source["every"]),
             For = source["for"].Texts,
             ByOrder = source["byOrder"].Flag,
-            Asks = source["asks"].Words(),
+            Asks = source["asks"].ReadLocalizedText(),
         };
     }
 
@@ -167,7 +167,7 @@ internal sealed class DefinitionReader(Source source)
     private static RulesOn? ReadRulesOn(Source source)
     {
         if (source["on"].IsNothing)
-            source["on"].Error("Thiếu ngày của các quy định này.", "Choose the date for these rules.");
+            source["on"].ReportError("Thiếu ngày của các quy định này.", "Choose the date for these rules.");
         return source["on"].Term is { } on ? new RulesOn(source["rules"].Texts, on) : null;
     }
 
@@ -182,20 +182,20 @@ internal sealed class DefinitionReader(Source source)
             source["from"].Term,
             source["startsAt"].Text,
             source["until"].Texts,
-            StepReader.Who(source["who"]),
+            StepReader.ReadWhoList(source["who"]),
             source["ladder"].Text,
             source["extension"].Text,
-            StepReader.Who(source["extendedBy"])
+            StepReader.ReadWhoList(source["extendedBy"])
         )
         {
             Due = source["due"].Term,
-            Schedule = DeadlineReader.Schedule(source["schedule"]),
+            Schedule = DeadlineReader.ReadSchedule(source["schedule"]),
             Watch = source["watch"].Flag,
             Without = source["without"].Texts,
             BreachReason = source["breachReason"].Text,
         };
         if (span.Due is null && (span.Rule is null || span.From is null))
-            source.Error(
+            source.ReportError(
                 "Thời hạn cần một ngày cố định, hoặc quy định và ngày bắt đầu tính.",
                 "A multi-step deadline needs a due date, or a rule and a start date."
             );
@@ -207,7 +207,7 @@ internal sealed class DefinitionReader(Source source)
         var id = source["id"].RequiredText("id");
         var command = source["command"].RequiredText("command");
         if (command is not ("" or "withdraw" or "move" or "event"))
-            source["command"].Error($"Không có loại sự việc “{command}”.", $"Unknown interrupt type “{command}”.");
+            source["command"].ReportError($"Không có loại sự việc “{command}”.", $"Unknown interrupt type “{command}”.");
         return new Interrupt(
             id,
             command,
@@ -220,15 +220,15 @@ internal sealed class DefinitionReader(Source source)
             source["document"].Text
         )
         {
-            Consequence = source["consequence"].Words(),
-            Who = StepReader.Who(source["who"]),
+            Consequence = source["consequence"].ReadLocalizedText(),
+            Who = StepReader.ReadWhoList(source["who"]),
             At = source["at"].Texts,
-            Fields = FieldReader.Fields(source["fields"]),
-            Checks = StepReader.Checks(source["checks"]),
+            Fields = FieldReader.ReadFields(source["fields"]),
+            Checks = StepReader.ReadChecks(source["checks"]),
             BranchOnly = source["scope"].Text == "branch",
             ByRegister = source["byRegister"].Flag,
             TakesOver = source["takesOver"].Flag,
-            Effects = StepReader.Effects(source["effects"]),
+            Effects = StepReader.ReadEffects(source["effects"]),
             SuspendsUntil = source["suspendsUntil"].Term,
             Opens = Sequel.Read(source["opens"]),
         };
@@ -267,7 +267,7 @@ internal sealed class DefinitionReader(Source source)
                 continue;
             var node = StepReader.Read(activity with { Node = id }, id);
             if (!nodes.TryAdd(id, node))
-                (activity["id"] with { Node = id }).Error(
+                (activity["id"] with { Node = id }).ReportError(
                     $"Có hai bước cùng mã “{id}”.",
                     $"Two steps have the id “{id}”."
                 );
@@ -285,16 +285,16 @@ internal sealed class DefinitionReader(Source source)
         foreach (var connection in source.Items)
         {
             // Elsa's older flat form: {source: "a1", target: "a2", sourcePort, targetPort}.
-            var flat = connection["source"].Json.ValueKind == JsonValueKind.String;
-            var from = (flat ? connection["source"] : connection["source"]["activity"]).Text;
-            var to = (flat ? connection["target"] : connection["target"]["activity"]).Text;
-            var port = (flat ? connection["sourcePort"] : connection["source"]["port"]).Text is { Length: > 0 } given
+            var isFlat = connection["source"].Json.ValueKind == JsonValueKind.String;
+            var from = (isFlat ? connection["source"] : connection["source"]["activity"]).Text;
+            var to = (isFlat ? connection["target"] : connection["target"]["activity"]).Text;
+            var port = (isFlat ? connection["sourcePort"] : connection["source"]["port"]).Text is { Length: > 0 } given
                 ? given
                 : "Done";
             if (from is null || to is null || !nodes.ContainsKey(from) || !nodes.ContainsKey(to))
             {
                 var missing = from is null || !nodes.ContainsKey(from) ? from : to;
-                (connection with { Node = from }).Error(
+                (connection with { Node = from }).ReportError(
                     $"Đường nối dẫn từ hoặc đến bước không có: “{missing}”.",
                     $"A connection refers to a step that does not exist: “{missing}”."
                 );
@@ -304,7 +304,7 @@ internal sealed class DefinitionReader(Source source)
             {
                 var ports = string.Join(", ", nodes[from].Ports.DefaultIfEmpty("–"));
                 if (nodes[from] is not UnknownNode)
-                    (connection with { Node = from }).Error(
+                    (connection with { Node = from }).ReportError(
                         $"Bước “{nodes[from].Label}” không có cổng “{port}”. Các cổng của bước: {ports}.",
                         $"The step “{nodes[from].Label.En}” has no port “{port}”. Its ports are: {ports}."
                     );
@@ -324,7 +324,7 @@ internal sealed class DefinitionReader(Source source)
             starts = [.. nodes.Keys.Where(id => lines.All(line => line.To != id))];
         if (starts.Count != 1 && nodes.Count > 0)
             root["activities"]
-                .Error(
+                .ReportError(
                     "Quy trình phải có đúng một chỗ bắt đầu: bước “Bắt đầu”, hoặc một bước không có đường dẫn tới.",
                     "A procedure must have exactly one starting point: a “Start” step, or a single step with "
                         + "no incoming connection."

@@ -5,12 +5,12 @@ namespace Procedures.Definitions;
 /// <summary>Reads the fields of a form from a definition.</summary>
 internal static class FieldReader
 {
-    public static ImmutableArray<Field> Fields(Source source) => Fields(source, []);
+    public static ImmutableArray<Field> ReadFields(Source source) => ReadFields(source, []);
 
     /// <summary>
     /// Reads the custom fields. A field with the id of a built-in field need not repeat its type and label.
     /// </summary>
-    public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> builtIn) =>
+    public static ImmutableArray<Field> ReadFields(Source source, ImmutableArray<Field> builtIn) =>
         [.. source.Items.Select(item => Read(item, builtIn))];
 
     /// <summary>
@@ -21,7 +21,7 @@ internal static class FieldReader
         [
             .. builtIn.Select(field =>
                 custom.FirstOrDefault(candidate => candidate.Id == field.Id) is { } overrides
-                    ? Merged(field, overrides)
+                    ? MergeFields(field, overrides)
                     : field
             ),
             .. custom.Where(candidate => builtIn.All(field => field.Id != candidate.Id)),
@@ -31,18 +31,18 @@ internal static class FieldReader
     /// Adds the custom fields to the kind's parts. A field with the id of a part's own field goes to that part. Any other field goes to the
     /// part that it names, or else to the last part.
     /// </summary>
-    public static ImmutableArray<Part> Parts(ImmutableArray<Part> builtIn, ImmutableArray<Field> custom)
+    public static ImmutableArray<Part> AddToParts(ImmutableArray<Part> builtIn, ImmutableArray<Field> custom)
     {
         return [.. builtIn.Select(part => part with { Fields = WithBuiltIn(part.Fields, CustomFieldsOf(part)) })];
 
         ImmutableArray<Field> CustomFieldsOf(Part part) => [.. custom.Where(field => BelongsTo(part, field))];
         bool BelongsTo(Part part, Field field) =>
-            builtIn.Any(other => Has(other, field)) ? Has(part, field) : (field.Part ?? builtIn[^1].Id) == part.Id;
+            builtIn.Any(other => HasField(other, field)) ? HasField(part, field) : (field.Part ?? builtIn[^1].Id) == part.Id;
     }
 
-    private static bool Has(Part part, Field field) => part.Fields.Any(builtIn => builtIn.Id == field.Id);
+    private static bool HasField(Part part, Field field) => part.Fields.Any(builtIn => builtIn.Id == field.Id);
 
-    private static Field Merged(Field builtIn, Field custom) =>
+    private static Field MergeFields(Field builtIn, Field custom) =>
         custom with
         {
             Type = builtIn.Type,
@@ -72,13 +72,13 @@ internal static class FieldReader
     {
         var id = source["id"].RequiredText("id");
         var builtInField = builtIn.FirstOrDefault(field => field.Id == id);
-        var type = builtInField is not null && source["type"].IsNothing ? builtInField.Type : Type(source["type"]);
+        var type = builtInField is not null && source["type"].IsNothing ? builtInField.Type : ReadType(source["type"]);
         var label = builtInField is not null && source["vi"].IsNothing ? builtInField.Label : source.Label(id);
         return new Field(id, type, label)
         {
             Required = source["required"].Flag,
-            Help = source["help"].Words(),
-            Options = [.. source["options"].Items.Select(Option)],
+            Help = source["help"].ReadLocalizedText(),
+            Options = [.. source["options"].Items.Select(ReadOption)],
             OptionsFrom = source["optionsFrom"].Text,
             Min = source["min"].Number,
             Max = source["max"].Number,
@@ -87,7 +87,7 @@ internal static class FieldReader
             TotalEquals = source["totalEquals"].Term,
             MinItems = source["minItems"].Whole,
             MaxItems = source["maxItems"].Whole,
-            Fields = Fields(source["fields"]),
+            Fields = ReadFields(source["fields"]),
             Scores = type == FieldType.Scores ? Scores.Read(source) : null,
             NotBefore = source["notBefore"].TermList,
             NotAfter = source["notAfter"].TermList,
@@ -96,7 +96,7 @@ internal static class FieldReader
             ShownWhen = source["shownWhen"].Condition,
             Prefill = source["prefill"].Term,
             For = source["for"].Texts,
-            Example = Example(source["example"], type),
+            Example = ReadExample(source["example"], type),
             ReadOnly = source["readOnly"].Flag,
             Private = source["private"].Flag,
             Identity = source["identity"].Flag,
@@ -107,18 +107,18 @@ internal static class FieldReader
     }
 
     /// <summary>Reads a field's example. For a repeat, <c>{"rows": 2}</c> gives the number of rows.</summary>
-    private static Term? Example(Source source, FieldType type) =>
+    private static Term? ReadExample(Source source, FieldType type) =>
         type == FieldType.Repeat && source["rows"].Json is { ValueKind: JsonValueKind.Number } rows
             ? new LiteralTerm(rows.Clone())
             : source.Term;
 
-    private static FieldOption Option(Source source)
+    private static FieldOption ReadOption(Source source)
     {
         var id = source.IsObject ? source["id"].RequiredText("id") : source.Text ?? "";
         return new FieldOption(id, source.IsObject ? source.Label(id) : new Text(id));
     }
 
-    private static FieldType Type(Source source)
+    private static FieldType ReadType(Source source)
     {
         var text = source.RequiredText("type");
         foreach (var type in Enum.GetValues<FieldType>())
@@ -126,7 +126,7 @@ internal static class FieldReader
                 return type;
         var known = string.Join(", ", Enum.GetValues<FieldType>().Select(FieldKind.IdOf));
         if (text.Length > 0)
-            source.Error(
+            source.ReportError(
                 $"Không có loại trường “{text}”. Có các loại: {known}.",
                 $"Unknown field type “{text}”. Use one of: {known}."
             );

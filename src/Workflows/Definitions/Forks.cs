@@ -28,7 +28,7 @@ public sealed class Forks
         Cached("gathers", fork, "", join, () => map.Onward(fork).Count(branch => LeadsWithin(fork, branch, join)) > 1);
 
     /// <summary>A gathering join ends the scope, unless a branch that bypasses it meets the others at a later join.</summary>
-    internal bool Ends(string fork, string join) =>
+    internal bool EndsScope(string fork, string join) =>
         Cached("ends", fork, "", join, () =>
             Gathers(fork, join)
             && !map.Onward(fork)
@@ -43,7 +43,7 @@ public sealed class Forks
     /// <summary>
     /// Whether a token of the scope can reach the join, by lines and returns, without leaving the scope.
     /// </summary>
-    internal bool CanComeTo(string fork, string from, string join) =>
+    internal bool CanReachJoin(string fork, string from, string join) =>
         Cached("comes", fork, from, join, () => Reaches(from, join, map.OnwardOrBack, node => IsBorder(fork, node)));
 
     /// <summary>Whether the node is in a branch of the fork.</summary>
@@ -71,15 +71,15 @@ public sealed class Forks
         );
 
     /// <summary>The nodes of one branch, up to where the fork ends.</summary>
-    internal HashSet<string> Within(string fork, string branch) =>
+    internal HashSet<string> NodesOfBranch(string fork, string branch) =>
         IsBorder(fork, branch) ? [] : Reach.Search([branch], node => map.Onward(node).Where(to => !IsBorder(fork, to)));
 
     /// <summary>Whether more than one token may leave the node.</summary>
-    internal bool Opens(string node) =>
+    internal bool OpensScope(string node) =>
         nodes[node] is FlowFork or FlowSwitch { MatchAny: true }
         || nodes[node].Ports.Any(port => port != HumanStep.Overdue && map.From(node, port).Length > 1);
 
-    private bool IsBorder(string fork, string node) => node == fork || (nodes[node] is FlowJoin && Ends(fork, node));
+    private bool IsBorder(string fork, string node) => node == fork || (nodes[node] is FlowJoin && EndsScope(fork, node));
 
     /// <summary>Whether lines lead from one node to the other without passing the fork.</summary>
     internal bool LeadsWithin(string fork, string from, string to) =>

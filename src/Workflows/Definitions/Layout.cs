@@ -18,9 +18,9 @@ public sealed record Layout(
     public bool HasPhases { get; internal init; }
 
     /// <summary>All steps of the whole workflow except the start, numbered. In a workflow for outsiders, some of them have no node.</summary>
-    public ImmutableArray<Phase> Phases => Reading.Value;
+    public ImmutableArray<Phase> Phases => LazyPhases.Value;
 
-    internal Lazy<ImmutableArray<Phase>> Reading { get; init; } = new(() => []);
+    internal Lazy<ImmutableArray<Phase>> LazyPhases { get; init; } = new(() => []);
 }
 
 /// <summary>A position on the diagram. Y grows downwards.</summary>

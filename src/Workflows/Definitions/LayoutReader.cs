@@ -18,7 +18,7 @@ internal static class LayoutReader
     )
     {
         var spots = new Dictionary<string, Spot>();
-        var ports = new Dictionary<(string, string), Text>();
+        var portNames = new Dictionary<(string, string), Text>();
         var phases = new Dictionary<string, Text>();
         var mainPorts = new Dictionary<string, string>();
         foreach (var activity in file["root"]["activities"].Items)
@@ -35,14 +35,14 @@ internal static class LayoutReader
             if (metadata["ports"] is { IsObject: true } names)
                 foreach (var port in names.Json.EnumerateObject())
                     if (StringOf(names[port.Name]["vi"]) is not null)
-                        ports.TryAdd((id, port.Name), names[port.Name].Label(port.Name));
+                        portNames.TryAdd((id, port.Name), names[port.Name].Label(port.Name));
         }
         var firstResult = file["outcomes"].Items.Select(StringOf).FirstOrDefault();
         var end = nodes.Values.OfType<FinishNode>().MaxBy(finish => finish.Result == firstResult)?.Id;
-        return new Layout(spots.ToFrozenDictionary(), bends.ToFrozenDictionary(), ports.ToFrozenDictionary())
+        return new Layout(spots.ToFrozenDictionary(), bends.ToFrozenDictionary(), portNames.ToFrozenDictionary())
         {
             HasPhases = phases.Count > 0,
-            Reading = new(() => new ReadingOrder(nodes, lines, mainPorts, end).Phases(first, phases)),
+            LazyPhases = new(() => new ReadingOrder(nodes, lines, mainPorts, end).BuildPhases(first, phases)),
         };
     }
 

@@ -8,7 +8,7 @@ namespace Procedures.Definitions;
 /// </summary>
 public static partial class Merge
 {
-    private const string Rule = "rule.";
+    private const string RulePrefix = "rule.";
 
     /// <summary>Replaces every <c>{path}</c> by its value as people read it, in both languages. An empty value prints nothing.</summary>
     /// <exception cref="Rules.RuleFaultException">A rule it names has no value on the day.</exception>
@@ -16,23 +16,23 @@ public static partial class Merge
         Fill(text, rule => values.RuleInWords(rule), path => values.Describe(path, values.GetValue(path)));
 
     /// <summary>Replaces only the <c>{rule.id}</c> fields. Use it for a text that is shown without a case.</summary>
-    public static Text FillRules(Text text, Func<string, Text> inWords) =>
-        Fill(text, inWords, path => new($"{{{path}}}"));
+    public static Text FillRules(Text text, Func<string, Text> describeRule) =>
+        Fill(text, describeRule, path => new($"{{{path}}}"));
 
-    private static Text Fill(Text text, Func<string, Text> inWords, Func<string, Text> valueAt)
+    private static Text Fill(Text text, Func<string, Text> describeRule, Func<string, Text> describePath)
     {
         return new(
-            Filled(text.Vi, words => words.Vi),
-            text.English is { } english ? Filled(english, words => words.En) : null
+            FillTemplate(text.Vi, words => words.Vi),
+            text.English is { } english ? FillTemplate(english, words => words.En) : null
         );
 
-        string Filled(string template, Func<Text, string> language) =>
+        string FillTemplate(string template, Func<Text, string> language) =>
             Placeholder()
                 .Replace(template, match =>
                 {
                     var name = match.Groups[1].Value;
                     var words = language(
-                        name.StartsWith(Rule, StringComparison.Ordinal) ? inWords(name[Rule.Length..]) : valueAt(name)
+                        name.StartsWith(RulePrefix, StringComparison.Ordinal) ? describeRule(name[RulePrefix.Length..]) : describePath(name)
                     );
                     var hasUnit =
                         words.EndsWith(" đồng", StringComparison.Ordinal)
@@ -48,8 +48,8 @@ public static partial class Merge
             .Select(match => match.Groups[1].Value)
             .Distinct()
             .Select(name =>
-                name.StartsWith(Rule, StringComparison.Ordinal)
-                    ? Reference.Rule(name[Rule.Length..])
+                name.StartsWith(RulePrefix, StringComparison.Ordinal)
+                    ? Reference.Rule(name[RulePrefix.Length..])
                     : Reference.Path(name)
             );
 

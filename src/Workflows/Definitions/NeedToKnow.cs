@@ -13,7 +13,7 @@ namespace Procedures.Definitions;
 public static class NeedToKnow
 {
     /// <summary>The lowest restricted class. Tables store classes as numbers, and queries compare them with this value.</summary>
-    public const Confidentiality From = Confidentiality.C;
+    public const Confidentiality LowestRestrictedClass = Confidentiality.C;
 
     private static readonly ConditionalWeakTable<Definition, Definition> OutsiderCache = [];
     private static readonly ConditionalWeakTable<Definition, ImmutableHashSet<string>> SecretStepsCache = [];
@@ -21,10 +21,10 @@ public static class NeedToKnow
         [],
         ShowingCache = [];
 
-    public static bool IsNeedToKnow(this Confidentiality @class) => @class >= From;
+    public static bool IsNeedToKnow(this Confidentiality @class) => @class >= LowestRestrictedClass;
 
     /// <summary>Null means no class of its own: the thing is as secret as whatever contains it.</summary>
-    public static bool IsNeedToKnow(this Confidentiality? @class) => @class >= From;
+    public static bool IsNeedToKnow(this Confidentiality? @class) => @class >= LowestRestrictedClass;
 
     /// <summary>Returns the restricted steps of a procedure that is not restricted itself.</summary>
     public static ImmutableHashSet<string> SecretSteps(this Definition definition) =>
@@ -36,10 +36,10 @@ public static class NeedToKnow
 
     /// <summary>Returns the steps that are still secret in a case. No refusal or count for an outsider may depend on them.</summary>
     public static ImmutableHashSet<string> SecretStepsIn(this Definition definition, CaseState @case) =>
-        definition.Disclosing(@case.Disclosed).SecretSteps();
+        definition.WithDisclosedSteps(@case.Disclosed).SecretSteps();
 
     /// <summary>Returns the workflow for a case in which these steps are no longer secret.</summary>
-    public static Definition Disclosing(this Definition definition, IReadOnlyCollection<string>? steps)
+    public static Definition WithDisclosedSteps(this Definition definition, IReadOnlyCollection<string>? steps)
     {
         if (steps is not { Count: > 0 })
             return definition;
@@ -67,7 +67,7 @@ public static class NeedToKnow
     /// Returns the workflow for somebody who may know only these steps of a case. The case becomes internal, and all other steps become
     /// secret.
     /// </summary>
-    public static Definition Showing(this Definition definition, IReadOnlyCollection<string> steps) =>
+    public static Definition WithOnlyVisibleSteps(this Definition definition, IReadOnlyCollection<string> steps) =>
         ShowingCache
             .GetOrCreateValue(definition)
             .GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ =>
@@ -82,7 +82,7 @@ public static class NeedToKnow
                             node.Value is HumanStep step
                                 ? step with
                                 {
-                                    Class = steps.Contains(step.Id) ? null : From,
+                                    Class = steps.Contains(step.Id) ? null : LowestRestrictedClass,
                                 }
                                 : node.Value
                     ),
@@ -164,7 +164,7 @@ public static class NeedToKnow
                         : line
                 )
             )
-            .Where(line => line.Original == line.Visible || line.Visible.Port == Outcome.Veiled)
+            .Where(line => line.Original == line.Visible || line.Visible.Port == Outcome.RedactedId)
             .ToList();
         var nodes = whole.Nodes.Where(node => !secretSteps.Contains(node.Key)).ToDictionary();
         // remove the routing nodes to which no line leads any more
@@ -172,7 +172,7 @@ public static class NeedToKnow
             nodes.Values.FirstOrDefault(node =>
                 IsRoutingNode(node)
                 && node.Id != whole.First
-                && whole.Map.Incoming(node.Id) > 0
+                && whole.Map.CountIncoming(node.Id) > 0
                 && lines.All(line => line.Visible.To != node.Id)
             )
                 is { } orphan
@@ -198,14 +198,14 @@ public static class NeedToKnow
                 _ => node,
             };
         ImmutableArray<Line> visibleLines = [.. lines.Select(line => line.Visible)];
-        var all = nodes.ToFrozenDictionary();
+        var frozenNodes = nodes.ToFrozenDictionary();
         var map = LineMap.Create(nodes, visibleLines);
         return whole with
         {
-            Nodes = all,
+            Nodes = frozenNodes,
             Lines = visibleLines,
             Map = map,
-            Forks = new Forks(all, map),
+            Forks = new Forks(frozenNodes, map),
 
             Layout = whole.Layout with
             {
@@ -226,7 +226,7 @@ public static class NeedToKnow
             Outcomes =
             [
                 .. step
-                    .Outcomes.Select(outcome => outcome.Class.IsNeedToKnow() ? step.InPlaceOf(outcome) : outcome)
+                    .Outcomes.Select(outcome => outcome.Class.IsNeedToKnow() ? step.PublicOutcomeFor(outcome) : outcome)
                     .DistinctBy(outcome => outcome.Id)
                     .Select(outcome =>
                         outcome with
@@ -243,7 +243,7 @@ public static class NeedToKnow
     {
         var shown = steps.Select(id => definition.Nodes.GetValueOrDefault(id)).OfType<HumanStep>();
         var codes = shown.SelectMany(step => step.Dossier.Select(used => used.Code).Append(step.Issues?.Code));
-        return codes.Contains(line.Code) ? line : line with { Class = From };
+        return codes.Contains(line.Code) ? line : line with { Class = LowestRestrictedClass };
     }
 
     private static bool IsRoutingNode(Node node) =>

@@ -59,18 +59,18 @@ internal readonly record struct NodeSources(JsonElement Activities)
     }
 
     private static bool AreEquivalent(JsonElement oldNode, JsonElement newNode) =>
-        Contains(oldNode, newNode, IgnoredProperties) && Contains(newNode, oldNode, IgnoredProperties);
+        ContainsPropertiesOf(oldNode, newNode, IgnoredProperties) && ContainsPropertiesOf(newNode, oldNode, IgnoredProperties);
 
-    private static bool Contains(JsonElement node, JsonElement other, string[] ignored) =>
+    private static bool ContainsPropertiesOf(JsonElement node, JsonElement other, string[] ignored) =>
         other
             .EnumerateObject()
-            .Where(part => !ignored.Contains(part.Name) && part.Value.ValueKind != JsonValueKind.Null)
-            .All(part => node.TryGetProperty(part.Name, out var value) && HasSame(value, part));
+            .Where(property => !ignored.Contains(property.Name) && property.Value.ValueKind != JsonValueKind.Null)
+            .All(property => node.TryGetProperty(property.Name, out var value) && HasSameValue(value, property));
 
-    private static bool HasSame(JsonElement value, JsonProperty part) =>
-        part is { Name: "document", Value.ValueKind: JsonValueKind.Object } && value.ValueKind == JsonValueKind.Object
-            ? Contains(value, part.Value, PaperTextProperties)
-            : JsonElement.DeepEquals(value, part.Value);
+    private static bool HasSameValue(JsonElement value, JsonProperty property) =>
+        property is { Name: "document", Value.ValueKind: JsonValueKind.Object } && value.ValueKind == JsonValueKind.Object
+            ? ContainsPropertiesOf(value, property.Value, PaperTextProperties)
+            : JsonElement.DeepEquals(value, property.Value);
 
     private Dictionary<string, JsonElement> ById()
     {

@@ -47,16 +47,16 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
         var scope = organisations.IsNothing ? source["members"] : organisations;
         var records = source["records"].Text;
         if (scope.IsNothing && records is null)
-            source.Error(
+            source.ReportError(
                 "Chưa chọn mở hồ sơ cho tổ chức nào hay đảng viên nào.",
                 "Choose the organisations or members to open cases for."
             );
         if (source["on"].IsNothing)
-            source["on"].Error("Thiếu ngày mở.", "Choose the opening date.");
+            source["on"].ReportError("Thiếu ngày mở.", "Choose the opening date.");
         var every = ReadEvery(source["every"]);
         if (every is not null && records is not null)
             source["every"]
-                .Error(
+                .ReportError(
                     "Mở theo sổ theo dõi thì không chọn chu kỳ.",
                     "Cases opened from records cannot have a frequency."
                 );
@@ -71,7 +71,7 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
                 Closes = source["closes"].Term,
                 MinDays = source["minDays"].Text,
                 AlertAfter = source["alert"]["after"].Text,
-                AlertTo = StepReader.Who(source["alert"]["to"]),
+                AlertTo = StepReader.ReadWhoList(source["alert"]["to"]),
                 Once = source["once"].TermList,
                 Suggest = Suggested.Read(source["suggest"]),
             };
@@ -85,7 +85,7 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
             return new Recurrence(null, every["rule"].RequiredText("rule"));
         if (Recurrence.Units.Contains(every.Text ?? ""))
             return new Recurrence(every.Text);
-        every.Error($"Không có chu kỳ “{every.Text}”.", $"Unknown frequency “{every.Text}”.");
+        every.ReportError($"Không có chu kỳ “{every.Text}”.", $"Unknown frequency “{every.Text}”.");
         return null;
     }
 }
@@ -101,9 +101,9 @@ public sealed record Suggested(Text Words, ImmutableArray<Who> To, ImmutableSort
         if (source.IsNothing)
             return null;
         if (source["vi"].IsNothing)
-            source["vi"].Error("Thiếu câu gợi ý.", "Enter the suggestion text.");
+            source["vi"].ReportError("Thiếu câu gợi ý.", "Enter the suggestion text.");
         if (source["to"].IsNothing)
-            source["to"].Error("Thiếu người được gợi ý.", "Choose who receives the suggestion.");
-        return new(source.Label("…"), StepReader.Who(source["to"]), source["data"].Terms);
+            source["to"].ReportError("Thiếu người được gợi ý.", "Choose who receives the suggestion.");
+        return new(source.Label("…"), StepReader.ReadWhoList(source["to"]), source["data"].Terms);
     }
 }

@@ -6,7 +6,7 @@ namespace Procedures.Definitions;
 /// <param name="Id">2027-01, 2027-Q1, 2027-H1, 2027, or the last day of a round: 2027-05-19</param>
 public sealed record Period(string Id, DateOnly Start, DateOnly End)
 {
-    private static readonly string[] Quarters = ["I", "II", "III", "IV"];
+    private static readonly string[] QuarterNumerals = ["I", "II", "III", "IV"];
 
     public bool Contains(DateOnly day) => Start <= day && day <= End;
 
@@ -18,7 +18,7 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
             4 => new($"năm {Id}", $"{Id}"),
             > 7 => new($"đợt {End.Print()}", $"the {End.Print()} round"),
             _ when Id[5] == 'Q' => new(
-                $"quý {Quarters[(End.Month - 1) / 3]}/{End.Year}",
+                $"quý {QuarterNumerals[(End.Month - 1) / 3]}/{End.Year}",
                 $"Q{(End.Month + 2) / 3} {End.Year}"
             ),
             _ when Id[5] == 'H' => new(
@@ -41,25 +41,25 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
     public static readonly ImmutableArray<string> Units = [Month, Quarter, HalfYear, Year];
 
     /// <summary>The month, quarter, half-year or year that a day is in. Null if the days come from a rule.</summary>
-    public Period? InCalendar(DateOnly day) =>
+    public Period? CalendarPeriodOn(DateOnly day) =>
         Unit switch
         {
-            Month => Months(day, 1, $"{day:yyyy-MM}"),
-            Quarter => Months(day, 3, $"{day:yyyy}-Q{(day.Month + 2) / 3}"),
-            HalfYear => Months(day, 6, $"{day:yyyy}-H{(day.Month + 5) / 6}"),
-            Year => Months(day, 12, $"{day:yyyy}"),
+            Month => PeriodOfMonths(day, 1, $"{day:yyyy-MM}"),
+            Quarter => PeriodOfMonths(day, 3, $"{day:yyyy}-Q{(day.Month + 2) / 3}"),
+            HalfYear => PeriodOfMonths(day, 6, $"{day:yyyy}-H{(day.Month + 5) / 6}"),
+            Year => PeriodOfMonths(day, 12, $"{day:yyyy}"),
             _ => null,
         };
 
     /// <summary>The period that a day is in; null when the rule names no days.</summary>
-    internal Period? On(DateOnly day, IValues values) =>
-        InCalendar(day) ?? Round(day, [.. values.Rule(Rounds!).Items.Select(item => item.Print())]);
+    internal Period? PeriodOn(DateOnly day, IValues values) =>
+        CalendarPeriodOn(day) ?? FindRound(day, [.. values.Rule(Rounds!).Items.Select(item => item.Print())]);
 
     /// <summary>Returns the period with this id; null when this recurrence has no such period.</summary>
-    internal Period? Named(string id, IValues values) =>
-        DayIn(id) is { } day && On(day, values) is { } period && period.Id == id ? period : null;
+    internal Period? FindPeriod(string id, IValues values) =>
+        ParseDayInPeriod(id) is { } day && PeriodOn(day, values) is { } period && period.Id == id ? period : null;
 
-    private static DateOnly? DayIn(string id)
+    private static DateOnly? ParseDayInPeriod(string id)
     {
         var month =
             id.Length >= 7 && id[5] == 'Q' ? (id[6] - '0') * 3
@@ -77,13 +77,13 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
         return Value.Of(day).Day;
     }
 
-    private static Period Months(DateOnly day, int months, string id)
+    private static Period PeriodOfMonths(DateOnly day, int months, string id)
     {
         var start = new DateOnly(day.Year, (day.Month - 1) / months * months + 1, 1);
         return new(id, start, start.AddMonths(months).AddDays(-1));
     }
 
-    private static Period? Round(DateOnly day, ImmutableArray<string> days)
+    private static Period? FindRound(DateOnly day, ImmutableArray<string> days)
     {
         var ends = Enumerable
             .Range(day.Year - 1, 3)

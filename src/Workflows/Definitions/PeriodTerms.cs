@@ -9,7 +9,7 @@ public sealed record DayOfPeriod(Term Day) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [Day];
 
     public override Value Evaluate(IValues values) =>
-        values.GetValue("period.start").Day is { } start && Whole(Day.Evaluate(values)) is { } day && day > 0
+        values.GetValue("period.start").Day is { } start && AsWholeNumber(Day.Evaluate(values)) is { } day && day > 0
             ? Value.Of(
                 new DateOnly(start.Year, start.Month, Math.Min(day, DateTime.DaysInMonth(start.Year, start.Month)))
             )
@@ -17,7 +17,7 @@ public sealed record DayOfPeriod(Term Day) : ComputedTerm
 
     /// <summary>The 31st stays the 31st, also when the first month has only 30 days.</summary>
     internal override DateOnly? MonthsLater(IValues values, int months) =>
-        base.MonthsLater(values, months) is { } later && Whole(Day.Evaluate(values)) is { } day
+        base.MonthsLater(values, months) is { } later && AsWholeNumber(Day.Evaluate(values)) is { } day
             ? new(later.Year, later.Month, Math.Min(day, DateTime.DaysInMonth(later.Year, later.Month)))
             : null;
 
@@ -31,7 +31,7 @@ public sealed record EndOfYear(Term Year) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [Year];
 
     public override Value Evaluate(IValues values) =>
-        Whole(Year.Evaluate(values)) is { } year and > 0 and < 10_000
+        AsWholeNumber(Year.Evaluate(values)) is { } year and > 0 and < 10_000
             ? Value.Of(new DateOnly(year, 12, 31))
             : Value.Empty;
 
@@ -72,14 +72,14 @@ public sealed partial record YearsTerm(ImmutableArray<Term> Sources) : ComputedT
 
     public override Value Evaluate(IValues values)
     {
-        var found = Sources.Select(source => Year().Matches(source.Evaluate(values).Print())).ToArray();
+        var found = Sources.Select(source => YearPattern().Matches(source.Evaluate(values).Print())).ToArray();
         if (found.Any(years => years.Count == 0))
             return Value.Empty;
         return Value.Of(string.Join('–', found.SelectMany(years => years).Select(year => year.Value)));
     }
 
     [GeneratedRegex("[0-9]{4}")]
-    private static partial Regex Year();
+    private static partial Regex YearPattern();
 }
 
 /// <summary>Values as one text, separated by spaces: "Xếp loại năm 2026". Empty values are left out.</summary>
@@ -117,12 +117,12 @@ public sealed record NextDay(Term Day) : ComputedTerm
 
     public override Value Evaluate(IValues values)
     {
-        if (values.GetValue("today").Day is not { } today || Whole(Day.Evaluate(values)) is not { } day || day < 1)
+        if (values.GetValue("today").Day is not { } today || AsWholeNumber(Day.Evaluate(values)) is not { } day || day < 1)
             return Value.Empty;
-        var next = In(today);
-        return Value.Of(next < today ? In(new DateOnly(today.Year, today.Month, 1).AddMonths(1)) : next);
+        var next = DayInMonth(today);
+        return Value.Of(next < today ? DayInMonth(new DateOnly(today.Year, today.Month, 1).AddMonths(1)) : next);
 
-        DateOnly In(DateOnly month) =>
+        DateOnly DayInMonth(DateOnly month) =>
             new(month.Year, month.Month, Math.Min(day, DateTime.DaysInMonth(month.Year, month.Month)));
     }
 
@@ -165,7 +165,7 @@ public sealed record RunTerm(string Path, string By, Condition That) : Term
     {
         var rows = values
             .GetValue(Path)
-            .Items.Select(Condition.Row)
+            .Items.Select(Condition.AsRow)
             .Select(row => (Row: row, At: Value.GetValue(row.Json, By).Number))
             .Where(row => row.At is not null)
             .ToLookup(row => row.At!.Value, row => row.Row);

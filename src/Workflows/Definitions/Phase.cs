@@ -5,14 +5,14 @@ namespace Procedures.Definitions;
 /// <param name="Steps">each step of the main path is followed by the steps that branch off from it</param>
 public sealed record Phase(int Number, Text Name, ImmutableArray<NumberedStep> Steps)
 {
-    private static readonly string[] Units = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
+    private static readonly string[] RomanOnes = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
 
     /// <summary>"II. Thẩm tra"</summary>
     public Text Title
     {
         get
         {
-            var numeral = new string('X', Number / 10) + Units[Number % 10];
+            var numeral = new string('X', Number / 10) + RomanOnes[Number % 10];
             return new($"{numeral}. {Name.Vi}", $"{numeral}. {Name.En}");
         }
     }

@@ -37,10 +37,10 @@ internal sealed class Reach
     public bool Leads(string from, string to) =>
         indexes.TryGetValue(from, out var start)
         && indexes.TryGetValue(to, out var end)
-        && (From(start)[end >> 6] >> (end & 63) & 1) != 0;
+        && (GetReachableBits(start)[end >> 6] >> (end & 63) & 1) != 0;
 
     // Two threads may compute this at the same time. Both get the same result.
-    private ulong[] From(int start)
+    private ulong[] GetReachableBits(int start)
     {
         if (Volatile.Read(ref cache[start]) is { } known)
             return known;

@@ -15,7 +15,7 @@ internal sealed class ReadingOrder(
     string? end
 )
 {
-    private const int Letters = 26;
+    private const int AlphabetLength = 26;
     private static readonly Text SinglePhaseName = new("Các bước", "Steps");
     private static readonly Text FirstPhaseName = new("Mở đầu", "Initial steps");
     private static readonly Text OtherPhaseName = new("Trường hợp khác", "Other situations");
@@ -27,7 +27,7 @@ internal sealed class ReadingOrder(
     private int sideCount;
 
     /// <param name="names">by the step at which each phase begins</param>
-    public ImmutableArray<Phase> Phases(string first, IReadOnlyDictionary<string, Text> names)
+    public ImmutableArray<Phase> BuildPhases(string first, IReadOnlyDictionary<string, Text> names)
     {
         var targets = lines.Select(line => line.To).ToHashSet();
         foreach (var id in nodes.Keys.Order(StringComparer.Ordinal).OrderBy(targets.Contains).Prepend(first))
@@ -39,7 +39,7 @@ internal sealed class ReadingOrder(
         {
             if (step.IsMain)
             {
-                if (NameAt(step) is { } name)
+                if (PhaseStartingAt(step) is { } name)
                     phases.Add((name, []));
                 previous = step;
             }
@@ -47,7 +47,7 @@ internal sealed class ReadingOrder(
         }
         return [.. phases.Select((phase, index) => new Phase(index + 1, phase.Name, [.. phase.Steps]))];
 
-        Text? NameAt(NumberedStep step)
+        Text? PhaseStartingAt(NumberedStep step)
         {
             if (names.TryGetValue(step.Id, out var customName))
                 return customName;
@@ -64,7 +64,7 @@ internal sealed class ReadingOrder(
         for (
             var id = first;
             id is not null && nodes.TryGetValue(id, out var node) && visited.Add(id);
-            id = Onward(node)
+            id = NextOnPath(node)
         )
             trunk.Add(node);
         foreach (var (index, node) in trunk.Index().Where(indexed => indexed.Item is not StartNode))
@@ -82,7 +82,7 @@ internal sealed class ReadingOrder(
             sideCount = 0;
             return $"{++mainCount}";
         }
-        var (round, letter) = Math.DivRem(sideCount++, Letters);
+        var (round, letter) = Math.DivRem(sideCount++, AlphabetLength);
         return $"{mainCount}{(char)('a' + letter)}{round:#}";
     }
 
@@ -94,7 +94,7 @@ internal sealed class ReadingOrder(
     /// Returns the next step of the path: the one that the administrator chose, or else the one straight ahead. If only another exit leads
     /// to the procedure's first result, that exit is taken instead of the straight one.
     /// </summary>
-    private string? Onward(Node node)
+    private string? NextOnPath(Node node)
     {
         var exits = Exits(node);
         var chosen = exits.OfType<Line>().FirstOrDefault(exit => exit.Port == mainPorts.GetValueOrDefault(node.Id));

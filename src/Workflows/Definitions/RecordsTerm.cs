@@ -37,15 +37,15 @@ public sealed record RecordsTerm(
     {
         PersonId? member = Member?.Evaluate(values).Whole is { } person ? new(person) : null;
         OrganisationId? keeper = KeptBy?.Evaluate(values).Whole is { } organisation ? new(organisation) : null;
-        var isUnanswered = Member is not null && member is null || KeptBy is not null && keeper is null;
-        return isUnanswered ? [] : values.KeptRecords(Kind, member, keeper);
+        var hasEmptyFilter = Member is not null && member is null || KeptBy is not null && keeper is null;
+        return hasEmptyFilter ? [] : values.KeptRecords(Kind, member, keeper);
     }
 
     internal override IEnumerable<Term> Operands => new[] { Member, KeptBy }.OfType<Term>().Concat(Where.Values);
 
     public override IEnumerable<Reference> References =>
         [
-            Reference.Rule(OfficeRecords.RuleOf(Kind)),
+            Reference.Rule(OfficeRecords.RuleIdOf(Kind)),
             .. Member?.References ?? [],
             .. KeptBy?.References ?? [],
             .. Where.Values.SelectMany(term => term.References),
@@ -57,7 +57,7 @@ public sealed record RecordsTerm(
         if (Member is not null)
             json["member"] = Member.ToJson();
         if (KeptBy is not null)
-            json[KeptRecord.Keeper] = KeptBy.ToJson();
+            json[KeptRecord.KeeperField] = KeptBy.ToJson();
         foreach (var (column, term) in Where)
             (json["where"] ??= new JsonObject())[column] = term.ToJson();
         if (Give is not null)

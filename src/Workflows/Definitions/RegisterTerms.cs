@@ -11,7 +11,7 @@ namespace Procedures.Definitions;
 /// <param name="With">further columns, each looked up for the member</param>
 public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDictionary<string, Term> With) : Term
 {
-    public const string Member = "member";
+    public const string MemberColumn = "member";
 
     public override Value Evaluate(IValues values)
     {
@@ -21,7 +21,7 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
             try
             {
                 if (That.Holds(member))
-                    rows.Add(Row(member));
+                    rows.Add(CreateRow(member));
             }
             // collect the missing facts of all members, so that they are requested together
             catch (FactMissing exception)
@@ -31,18 +31,18 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
         return missing.Count == 0 ? Value.Of(rows.ToImmutable()) : throw new FactMissing([.. missing.Distinct()]);
     }
 
-    private ObjectValue Row(IValues member) =>
+    private ObjectValue CreateRow(IValues member) =>
         new(
             JsonSerializer.SerializeToElement(
                 new JsonObject(
                     With.Select(column => KeyValuePair.Create(column.Key, column.Value.Evaluate(member).ToJson()))
-                        .Prepend(KeyValuePair.Create(Member, member.GetValue("subject.person").ToJson()))
+                        .Prepend(KeyValuePair.Create(MemberColumn, member.GetValue("subject.person").ToJson()))
                 )
             )
         );
 
     /// <summary>Whether its rows have the column.</summary>
-    internal bool Has(string column) => column == Member || With.ContainsKey(column);
+    internal bool HasColumn(string column) => column == MemberColumn || With.ContainsKey(column);
 
     internal override IEnumerable<Term> Operands => That.Operands.Concat(With.Values).Append(Place).OfType<Term>();
 
@@ -70,7 +70,7 @@ public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [Organisation, Other];
 
     public override Value Evaluate(IValues values) =>
-        Whole(Organisation.Evaluate(values)) is { } first && Whole(Other.Evaluate(values)) is { } other
+        AsWholeNumber(Organisation.Evaluate(values)) is { } first && AsWholeNumber(Other.Evaluate(values)) is { } other
             ? Value.Of(values.IsWithin(first, other))
             : Value.Empty;
 }
@@ -84,9 +84,9 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
     internal override string Name => "yearsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
 
-    public override Value Evaluate(IValues values) => Completed(From.Evaluate(values).Day, To.Evaluate(values).Day);
+    public override Value Evaluate(IValues values) => CountCompletedYears(From.Evaluate(values).Day, To.Evaluate(values).Day);
 
-    internal static Value Completed(DateOnly? first, DateOnly? last) =>
+    internal static Value CountCompletedYears(DateOnly? first, DateOnly? last) =>
         first is { } from && last is { } to && to >= from
             ? Value.Of(to.Year - from.Year - (from.AddYears(to.Year - from.Year) > to ? 1 : 0))
             : Value.Empty;

@@ -18,14 +18,14 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
         return Value.Of([
             .. values
                 .GetValue(Path)
-                .Items.Select(Condition.Row)
-                .Where((row, i) => That?.Holds(values.InRow(readsNumber ? Numbered(row, i + 1) : row)) != false)
+                .Items.Select(Condition.AsRow)
+                .Where((row, i) => That?.Holds(values.InRow(readsNumber ? WithRowNumber(row, i + 1) : row)) != false)
                 .SelectMany(row => Column is null ? [WithColumns(row, values)] : Value.GetValue(row.Json, Column).Items)
                 .Where(value => !value.IsEmpty),
         ]);
     }
 
-    private static ObjectValue Numbered(ObjectValue row, int number)
+    private static ObjectValue WithRowNumber(ObjectValue row, int number)
     {
         var result = (JsonObject)row.ToJson()!;
         result[RowNumber] = number;

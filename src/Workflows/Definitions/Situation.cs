@@ -31,14 +31,14 @@ public sealed record Situation(string Id, Text Name)
             Data.Replace(MemberPlaceholder, JsonSerializer.Serialize(member?.Value), StringComparison.Ordinal)
         );
 
-    /// <param name="byName">the situation to use when the workflow lists none</param>
-    internal static ImmutableArray<Situation> ReadAll(Source source, Situation byName)
+    /// <param name="fallback">the situation to use when the workflow lists none</param>
+    internal static ImmutableArray<Situation> ReadAll(Source source, Situation fallback)
     {
         if (source.IsNothing)
-            return [byName];
+            return [fallback];
         ImmutableArray<Situation> all = [.. source.Items.Select(Read)];
         foreach (var duplicate in all.CountBy(situation => situation.Id).Where(id => id.Value > 1))
-            source.Error(
+            source.ReportError(
                 $"Có hai tình huống cùng mã “{duplicate.Key}”.",
                 $"Two situations have the id “{duplicate.Key}”."
             );
@@ -48,8 +48,8 @@ public sealed record Situation(string Id, Text Name)
     private static Situation Read(Source source) =>
         new(source["id"].RequiredText("id"), new Text(source["vi"].RequiredText("name"), source["en"].Text))
         {
-            Follows = source["follows"].Words(),
-            Needs = source["needs"].Words(),
+            Follows = source["follows"].ReadLocalizedText(),
+            Needs = source["needs"].ReadLocalizedText(),
             Words = source["words"].Text ?? "",
             Icon = source["icon"].Text,
             Order = source["order"].Whole,

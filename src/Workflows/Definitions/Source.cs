@@ -28,7 +28,7 @@ internal readonly record struct Source(
             var known = Inputs.IsDefaultOrEmpty ? null : Inputs.FirstOrDefault(input => input.Property == name);
             return this with
             {
-                Json = Property(name),
+                Json = FindProperty(name),
                 Path = $"{Path}.{name}",
                 InputLabel = known?.Label,
                 Inputs = known?.Fields ?? default,
@@ -61,7 +61,7 @@ internal readonly record struct Source(
         }
     }
 
-    private JsonElement Property(string name)
+    private JsonElement FindProperty(string name)
     {
         if (!IsObject)
             return default;
@@ -98,11 +98,11 @@ internal readonly record struct Source(
 
     public Source ForItem(int i, JsonElement item) => this with { Json = item, Path = $"{Path}[{i}]" };
 
-    public void Error(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
+    public void ReportError(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
 
     /// <summary>Reports a missing value. The error uses the property's label, or the given words when there is no label.</summary>
-    public void Missing(string vi, string en) =>
-        Error($"Thiếu “{InputLabel?.Vi ?? vi}”.", $"“{InputLabel?.En ?? en}” is missing.");
+    public void ReportMissing(string vi, string en) =>
+        ReportError($"Thiếu “{InputLabel?.Vi ?? vi}”.", $"“{InputLabel?.En ?? en}” is missing.");
 
     internal static Text UnsupportedScript(string type) =>
         new(
@@ -118,7 +118,7 @@ internal readonly record struct Source(
             var self = this;
             if (IsNothing)
                 return [];
-            if (IsObject && Property("$values") is { ValueKind: JsonValueKind.Array } values)
+            if (IsObject && FindProperty("$values") is { ValueKind: JsonValueKind.Array } values)
                 return values.EnumerateArray().Select((item, i) => self.ForItem(i, item));
             return Json.ValueKind == JsonValueKind.Array
                 ? Json.EnumerateArray().Select((item, i) => self.ForItem(i, item))
@@ -136,7 +136,7 @@ internal readonly record struct Source(
                 return Json.ToString();
             if (Json.ValueKind == JsonValueKind.String)
                 return Json.GetString();
-            Error("Cần một chuỗi chữ.", "Enter text.");
+            ReportError("Cần một chuỗi chữ.", "Enter text.");
             return null;
         }
     }
@@ -147,7 +147,7 @@ internal readonly record struct Source(
         if (!IsNothing && Text is { Length: > 0 } text)
             return text;
         var words = PropertyNames.Describe(name);
-        Missing(words.Vi, words.En);
+        ReportMissing(words.Vi, words.En);
         return "";
     }
 
@@ -161,7 +161,7 @@ internal readonly record struct Source(
                 return true;
             if (Json.ValueKind == JsonValueKind.String && bool.TryParse(Json.GetString(), out var yes))
                 return yes;
-            Error("Cần chọn có hoặc không.", "Choose yes or no.");
+            ReportError("Cần chọn có hoặc không.", "Choose yes or no.");
             return false;
         }
     }
@@ -179,7 +179,7 @@ internal readonly record struct Source(
                 && decimal.TryParse(Json.GetString(), NumberStyles.Number, CultureInfo.InvariantCulture, out number)
             )
                 return number;
-            Error("Cần một số.", "Enter a number.");
+            ReportError("Cần một số.", "Enter a number.");
             return null;
         }
     }
@@ -193,7 +193,7 @@ internal readonly record struct Source(
         [.. Items.Select(item => item.Text).OfType<string>().Where(text => text.Length > 0)];
 
     /// <summary>Reads <c>{vi, en}</c>, or a Vietnamese text whose English version is passed separately.</summary>
-    public Text? Words(string? english = null)
+    public Text? ReadLocalizedText(string? english = null)
     {
         if (IsNothing)
             return null;
@@ -247,10 +247,10 @@ internal readonly record struct Source(
         {
             if (!IsObject)
                 return this;
-            var isWrapped = Property("expression").ValueKind == JsonValueKind.Object;
+            var isWrapped = FindProperty("expression").ValueKind == JsonValueKind.Object;
             var isExpression =
-                Property("type").ValueKind == JsonValueKind.String
-                && Property("value").ValueKind != JsonValueKind.Undefined;
+                FindProperty("type").ValueKind == JsonValueKind.String
+                && FindProperty("value").ValueKind != JsonValueKind.Undefined;
             if (!isWrapped && !isExpression)
                 return this;
             var expression = isWrapped ? this["expression"] : this;
@@ -270,7 +270,7 @@ internal readonly record struct Source(
                     }
                     catch (JsonException)
                     {
-                        value.Error("Giá trị này không đọc được.", "The value cannot be read.");
+                        value.ReportError("Giá trị này không đọc được.", "The value cannot be read.");
                         return value with { Json = default };
                     }
                 default:

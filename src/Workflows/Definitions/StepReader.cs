@@ -20,14 +20,14 @@ internal static class StepReader
         if (StepKinds.Find(type) is { } kind)
         {
             var node = kind.Read(activity with { Inputs = kind.Inputs }, id, label);
-            return kind.CanBeSkipped ? node with { OnlyWhen = OnlyWhen(activity) } : node;
+            return kind.CanBeSkipped ? node with { OnlyWhen = ReadOnlyWhenCondition(activity) } : node;
         }
         activity["type"]
-            .Error($"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.", $"Unknown step type “{type}”.");
+            .ReportError($"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.", $"Unknown step type “{type}”.");
         return new UnknownNode(id, label, type);
     }
 
-    private static Condition? OnlyWhen(Source activity) =>
+    private static Condition? ReadOnlyWhenCondition(Source activity) =>
         activity[StepKind.OnlyWhenInput.Property].Input.Condition
             is { } condition
                 and not All { Conditions.IsEmpty: true }
@@ -35,11 +35,11 @@ internal static class StepReader
             : null;
 
     /// <summary>Reads the class of a procedure or a step: "C", or <c>{"is": "C", "until": step, "then": "B"}</c>.</summary>
-    internal static Source Class(Source activity) =>
+    internal static Source FindClassSource(Source activity) =>
         activity["class"].Input is { IsObject: true } changes ? changes["is"] : activity["class"].Input;
 
     /// <summary>Reads the alternatives of a "who" property: a list, or a single entry.</summary>
-    public static ImmutableArray<Who> Who(Source source) => [.. source.Items.Select(ReadWho)];
+    public static ImmutableArray<Who> ReadWhoList(Source source) => [.. source.Items.Select(ReadWho)];
 
     private static Who ReadWho(Source source)
     {
@@ -58,29 +58,29 @@ internal static class StepReader
             Part = source["part"].Text,
         };
         if (who is { Role: null, Person: null, Members: null })
-            source.Error("Cần một chức danh hoặc một người của hồ sơ.", "Choose a post or a person from the case.");
+            source.ReportError("Cần một chức danh hoặc một người của hồ sơ.", "Choose a post or a person from the case.");
         return who;
     }
 
     /// <summary>Reads the properties that every human step has, besides those of its kind.</summary>
-    public static T Human<T>(Source activity, T step, StepKind kind)
+    public static T ReadHumanStep<T>(Source activity, T step, StepKind kind)
         where T : HumanStep
     {
         var en = activity["en"];
-        var custom = FieldReader.Fields(activity["fields"].Input, step.OwnFields);
-        var parts = FieldReader.Parts(step.OwnParts, custom);
+        var custom = FieldReader.ReadFields(activity["fields"].Input, step.KindFields);
+        var parts = FieldReader.AddToParts(step.KindParts, custom);
         return step with
         {
-            Who = Who(activity["who"].Input),
-            Instructions = activity["instructions"].Input.Words(en["instructions"].Text),
+            Who = ReadWhoList(activity["who"].Input),
+            Instructions = activity["instructions"].Input.ReadLocalizedText(en["instructions"].Text),
             Basis = activity["basis"].Input.Text,
-            Class = DefinitionReader.ReadConfidentiality(Class(activity)),
+            Class = DefinitionReader.ReadConfidentiality(FindClassSource(activity)),
             SecretUntil = activity["class"].Input["until"].Text,
-            Neutral = activity["neutral"].Words(),
-            Question = activity["question"].Input.Words(),
+            Neutral = activity["neutral"].ReadLocalizedText(),
+            Question = activity["question"].Input.ReadLocalizedText(),
             Key = activity["key"].Input.Flag,
             Fields = parts.IsEmpty
-                ? FieldReader.WithBuiltIn(step.OwnFields, custom)
+                ? FieldReader.WithBuiltIn(step.KindFields, custom)
                 : [.. parts.SelectMany(part => part.Fields).DistinctBy(field => field.Id)],
             Parts = parts,
             Dossier =
@@ -92,14 +92,14 @@ internal static class StepReader
                             : new StepDossierLine(line.Text ?? "", [])
                     ),
             ],
-            Outcomes = Outcomes(activity["outcomes"], kind),
-            Checks = Checks(activity["checks"].Input),
+            Outcomes = ReadOutcomes(activity["outcomes"], kind),
+            Checks = ReadChecks(activity["checks"].Input),
             EventDate = step.EventDate ?? activity["eventDate"].Input.Text,
             Deadline = DeadlineReader.Read(activity["deadline"].Input),
             Together = SharedSheet.Read(activity["together"].Input),
-            Effects = Effects(activity["effects"].Input),
+            Effects = ReadEffects(activity["effects"].Input),
             Foresees = activity["foresees"].Input.Text,
-            Reminders = [.. activity["reminders"].Input.Items.Where(item => item.IsObject).Select(Reminder)],
+            Reminders = [.. activity["reminders"].Input.Items.Where(item => item.IsObject).Select(ReadReminder)],
         };
     }
 
@@ -107,13 +107,13 @@ internal static class StepReader
     /// Returns the outcomes in the file, or the kind's outcomes when it has none. If the kind's outcomes are fixed, they take the properties
     /// that the file gives them (lapse, consequence, labels), and any additional outcome is an error.
     /// </summary>
-    private static ImmutableArray<Outcome> Outcomes(Source source, StepKind kind)
+    private static ImmutableArray<Outcome> ReadOutcomes(Source source, StepKind kind)
     {
-        var custom = source.Input.Items.Select(Outcome).ToImmutableArray();
+        var custom = source.Input.Items.Select(ReadOutcome).ToImmutableArray();
         if (kind.DrawsOutcomes)
             return custom.IsEmpty ? kind.Outcomes : [.. custom.Select(outcome => InheritGoesBack(outcome, kind))];
         foreach (var extra in custom.Where(outcome => kind.Outcomes.All(candidate => candidate.Id != outcome.Id)))
-            source.Error(
+            source.ReportError(
                 $"Bước “{kind.Name.Vi}” không có kết quả “{extra.Id}”.",
                 $"Steps of type “{kind.Name.En}” have no outcome “{extra.Id}”."
             );
@@ -121,7 +121,7 @@ internal static class StepReader
         [
             .. kind.Outcomes.Select(builtIn =>
                 custom.FirstOrDefault(outcome => outcome.Id == builtIn.Id) is { } found
-                    ? Merged(builtIn, found)
+                    ? MergeOutcomes(builtIn, found)
                     : builtIn
             ),
         ];
@@ -134,7 +134,7 @@ internal static class StepReader
         return goesBack && leavesStep ? outcome with { GoesBack = true } : outcome;
     }
 
-    private static Outcome Merged(Outcome builtIn, Outcome custom) =>
+    private static Outcome MergeOutcomes(Outcome builtIn, Outcome custom) =>
         custom with
         {
             Label = custom.Label.Vi == custom.Id ? builtIn.Label : custom.Label,
@@ -147,18 +147,18 @@ internal static class StepReader
             Final = builtIn.Final || custom.Final,
         };
 
-    private static Outcome Outcome(Source source)
+    private static Outcome ReadOutcome(Source source)
     {
         if (source.Json.ValueKind == JsonValueKind.String)
             return new Outcome(source.Text!, new Text(source.Text!));
         var id = source["id"].RequiredText("id");
         return new Outcome(id, source.Label(id))
         {
-            Consequence = source["consequence"].Words(),
+            Consequence = source["consequence"].ReadLocalizedText(),
             ReturnsTo = source["returnsTo"].Texts,
             CommentRequired = source["commentRequired"].Flag,
             When = source["when"].Condition,
-            Otherwise = source["otherwise"].Words(),
+            Otherwise = source["otherwise"].ReadLocalizedText(),
             Lapse = source["lapse"].Texts,
             Supplement = source["supplement"].Flag,
             Final = source["final"].Flag,
@@ -168,7 +168,7 @@ internal static class StepReader
             MovesTo = source["movesTo"].Text,
             SuspendsUntil = source["suspendsUntil"].Term,
             Class = DefinitionReader.ReadConfidentiality(source["class"]),
-            Neutral = source["neutral"].Words(),
+            Neutral = source["neutral"].ReadLocalizedText(),
             ClosesHost = source["closesHost"].Flag,
             ExtendsHost = source["extendsHost"].Term,
             ByItself = source["byItself"].Term,
@@ -178,14 +178,14 @@ internal static class StepReader
         };
     }
 
-    internal static ImmutableArray<OutcomeCheck> Checks(Source source) =>
-        [.. source.Items.Select(Check).OfType<OutcomeCheck>()];
+    internal static ImmutableArray<OutcomeCheck> ReadChecks(Source source) =>
+        [.. source.Items.Select(ReadCheck).OfType<OutcomeCheck>()];
 
-    private static OutcomeCheck? Check(Source source)
+    private static OutcomeCheck? ReadCheck(Source source)
     {
         var id = source["id"].RequiredText("id");
         if (source["that"].IsNothing)
-            source["that"].Error("Thiếu điều kiện phải đạt.", "Enter a condition.");
+            source["that"].ReportError("Thiếu điều kiện phải đạt.", "Enter a condition.");
         return source["that"].Condition is { } that
             ? new OutcomeCheck(id, source["outcomes"].Texts, source["path"].Text ?? "", that, source.Label(id))
             {
@@ -194,7 +194,7 @@ internal static class StepReader
             : null;
     }
 
-    private static RowReminder Reminder(Source source)
+    private static RowReminder ReadReminder(Source source)
     {
         var id = source["id"].RequiredText("id");
         var mail = source["mail"];
@@ -206,13 +206,13 @@ internal static class StepReader
             source["answers"].RequiredText("answers"),
             source["key"].RequiredText("key"),
             source["answered"].RequiredText("answered"),
-            Who(source["to"]),
-            mail["subject"].Words(),
-            mail["text"].Words()
+            ReadWhoList(source["to"]),
+            mail["subject"].ReadLocalizedText(),
+            mail["text"].ReadLocalizedText()
         );
     }
 
-    public static ImmutableArray<Effect> Effects(Source source)
+    public static ImmutableArray<Effect> ReadEffects(Source source)
     {
         var effects = ImmutableArray.CreateBuilder<Effect>();
         foreach (var item in source.Items.Where(item => item.IsObject))
@@ -248,7 +248,7 @@ internal static class StepReader
     public static Condition RequiredCondition(Source source)
     {
         if (source.IsNothing)
-            source.Error("Thiếu điều kiện.", "The condition is missing.");
+            source.ReportError("Thiếu điều kiện.", "The condition is missing.");
         return source.Condition ?? new All([]);
     }
 
@@ -256,18 +256,18 @@ internal static class StepReader
     public static Term RequiredTerm(Source source)
     {
         if (source.IsNothing)
-            source.Missing("ngày phải chờ tới", "Wait until");
+            source.ReportMissing("ngày phải chờ tới", "Wait until");
         return source.Term ?? new PathTerm("today");
     }
 
     /// <summary>Reads one of the allowed values. The first is the default, and also replaces an invalid one.</summary>
-    public static string Mode(Source source, params string[] allowed)
+    public static string ReadMode(Source source, params string[] allowed)
     {
         if (source.Text is not { Length: > 0 } text)
             return allowed[0];
         if (allowed.Contains(text))
             return text;
-        source.Error($"Không có cách “{text}”.", $"There is no mode “{text}”.");
+        source.ReportError($"Không có cách “{text}”.", $"There is no mode “{text}”.");
         return allowed[0];
     }
 }

@@ -13,10 +13,10 @@ public sealed record SystemPath(string Path, string Type, Text Label);
 public static class SystemPaths
 {
     /// <summary>The prefix of a post in an organisation's path. Such a path gives the holder of the post.</summary>
-    internal const string Posts = "posts.";
+    internal const string PostsPrefix = "posts.";
 
     /// <summary>All paths, also those of the posts that an office has added.</summary>
-    public static ImmutableArray<SystemPath> With(Roles roles) =>
+    public static ImmutableArray<SystemPath> AllIncludingPosts(Roles roles) =>
         [
             .. All,
             .. roles.Kinds.Where(kind => !Roles.Shipped.IsKnown(kind.Id)).Select(FindForPost).OfType<SystemPath>(),
@@ -26,8 +26,8 @@ public static class SystemPaths
     public static SystemPath? Find(string path, Roles roles) =>
         All.FirstOrDefault(known => known.Path == path)
         ?? (
-            path.StartsWith($"organisation.{Posts}", StringComparison.Ordinal)
-            && roles.Find(path[$"organisation.{Posts}".Length..]) is { } post
+            path.StartsWith($"organisation.{PostsPrefix}", StringComparison.Ordinal)
+            && roles.Find(path[$"organisation.{PostsPrefix}".Length..]) is { } post
                 ? FindForPost(post)
                 : null
         );
@@ -36,7 +36,7 @@ public static class SystemPaths
         post.At.IsEmpty || post.May.Contains(PostRight.Administer)
             ? null
             : new(
-                $"organisation.{Posts}{post.Id}",
+                $"organisation.{PostsPrefix}{post.Id}",
                 "member",
                 new($"{post.Name.Vi} của tổ chức", $"{post.Name.En} of the organisation")
             );

@@ -137,9 +137,9 @@ public sealed record CountTerm(string Path, Condition? That = null) : Term
         foreach (var (column, term) in Where)
         {
             var wanted = term.Evaluate(values);
-            items = items.Where(item => Value.GetValue(Condition.Row(item).Json, column).IsSameAs(wanted));
+            items = items.Where(item => Value.GetValue(Condition.AsRow(item).Json, column).IsSameAs(wanted));
         }
-        return Value.Of(items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
+        return Value.Of(items.Count(item => That?.Holds(values.InRow(Condition.AsRow(item))) != false));
     }
 
     internal override IEnumerable<Term> Operands => [.. That?.Operands ?? [], .. Where.Values];
@@ -214,7 +214,7 @@ public abstract record ComputedTerm : Term
         new JsonObject { [Name] = new JsonArray([.. Parts.Select(part => part.ToJson())]) };
 
     /// <summary>Returns null for a fraction, and for a number whose size is 100,000 or more.</summary>
-    private protected static int? Whole(Value value) =>
+    private protected static int? AsWholeNumber(Value value) =>
         value.Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) < 100_000 ? (int)n : null;
 }
 
@@ -225,7 +225,7 @@ public sealed record AddMonths(Term From, Term Months) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [From, Months];
 
     public override Value Evaluate(IValues values) =>
-        Whole(Months.Evaluate(values)) is { } months ? Value.Of(From.MonthsLater(values, months)) : Value.Empty;
+        AsWholeNumber(Months.Evaluate(values)) is { } months ? Value.Of(From.MonthsLater(values, months)) : Value.Empty;
 }
 
 public sealed record AddDays(Term From, Term Days) : ComputedTerm
@@ -234,11 +234,11 @@ public sealed record AddDays(Term From, Term Days) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [From, Days];
 
     public override Value Evaluate(IValues values) =>
-        From.Evaluate(values).Day is { } day && Whole(Days.Evaluate(values)) is { } days
-            ? Value.Of(Later(day, days))
+        From.Evaluate(values).Day is { } day && AsWholeNumber(Days.Evaluate(values)) is { } days
+            ? Value.Of(AddOrNull(day, days))
             : Value.Empty;
 
-    private static DateOnly? Later(DateOnly day, int days) =>
+    private static DateOnly? AddOrNull(DateOnly day, int days) =>
         day.DayNumber + days is var number
         && number >= DateOnly.MinValue.DayNumber
         && number <= DateOnly.MaxValue.DayNumber
@@ -254,7 +254,7 @@ public sealed record AddWorkingDays(Term From, Term Days) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [From, Days];
 
     public override Value Evaluate(IValues values) =>
-        From.Evaluate(values).Day is { } day && Whole(Days.Evaluate(values)) is { } days
+        From.Evaluate(values).Day is { } day && AsWholeNumber(Days.Evaluate(values)) is { } days
             ? Value.Of(values.AddWorkingDays(day, days))
             : Value.Empty;
 }
@@ -279,13 +279,13 @@ public sealed record MonthsBetween(Term From, Term To) : ComputedTerm
 
     public override Value Evaluate(IValues values) =>
         From.Evaluate(values).Day is { } from && To.Evaluate(values).Day is { } to
-            ? Value.Of(Completed(from, to))
+            ? Value.Of(CountCompletedMonths(from, to))
             : Value.Empty;
 
-    private static int Completed(DateOnly from, DateOnly to)
+    private static int CountCompletedMonths(DateOnly from, DateOnly to)
     {
         if (to < from)
-            return -Completed(to, from);
+            return -CountCompletedMonths(to, from);
         var months = (to.Year - from.Year) * 12 + to.Month - from.Month;
         return from.AddMonths(months) > to ? months - 1 : months;
     }

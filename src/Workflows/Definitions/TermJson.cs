@@ -5,7 +5,7 @@ namespace Procedures.Definitions;
 /// <summary>Reads terms from a definition.</summary>
 internal static class TermJson
 {
-    private static readonly string[] Names = [.. TermFormat.Computations.Select(computation => computation.Name)];
+    private static readonly string[] ComputationNames = [.. TermFormat.Computations.Select(computation => computation.Name)];
 
     public static Term Parse(JsonElement json, string path)
     {
@@ -36,92 +36,92 @@ internal static class TermJson
 
     private static Term ParseComputation(string name, JsonElement json, string path)
     {
-        var part = json.GetProperty(name);
-        var at = $"{path}.{name}";
+        var argument = json.GetProperty(name);
+        var argumentPath = $"{path}.{name}";
         return name switch
         {
-            "value" => new LiteralTerm(part.Clone()),
-            "rule" => new RuleTerm(Text(part, at)),
-            "count" => new CountTerm(Text(part, at), RowCondition()) { Where = Columns(json, path, "where") },
-            "run" => new RunTerm(Text(part, at), TextProperty(json, path, "by"), RowCondition() ?? new All([])),
+            "value" => new LiteralTerm(argument.Clone()),
+            "rule" => new RuleTerm(ParseText(argument, argumentPath)),
+            "count" => new CountTerm(ParseText(argument, argumentPath), RowCondition()) { Where = ParseColumns(json, path, "where") },
+            "run" => new RunTerm(ParseText(argument, argumentPath), ParseTextProperty(json, path, "by"), RowCondition() ?? new All([])),
             "values" => new ValuesTerm(
-                Text(part, at),
-                json.TryGetProperty("of", out _) ? TextProperty(json, path, "of") : null,
+                ParseText(argument, argumentPath),
+                json.TryGetProperty("of", out _) ? ParseTextProperty(json, path, "of") : null,
                 RowCondition()
             )
             {
-                With = Columns(json, path),
+                With = ParseColumns(json, path),
             },
-            "distinct" => new DistinctTerm(ParseList(part, at)),
+            "distinct" => new DistinctTerm(ParseList(argument, argumentPath)),
             "rank" => new RankTerm(
-                Text(part, at),
+                ParseText(argument, argumentPath),
                 Parse(json.TryGetProperty("of", out var ranked) ? ranked : default, $"{path}.of")
             ),
-            "mean" => new Mean(ParseList(part, at)),
-            "nextDay" => new NextDay(Parse(part, at)),
-            "endOfYear" => new EndOfYear(Parse(part, at)),
-            "words" => new WordsTerm(ParseList(part, at)),
-            "years" => new YearsTerm(ParseList(part, at)),
-            "plain" => new PlainNumber(Parse(part, at)),
-            "share" => ParsePair(part, at, (a, b) => new ShareOf(a, b)),
-            "dayOfPeriod" => new DayOfPeriod(Parse(part, at)),
-            "firstWorkingDayOnOrAfter" => new FirstWorkingDayOnOrAfter(Parse(part, at)),
-            "figures" => new FiguresTerm(Text(part, at)),
-            "addMonths" => ParsePair(part, at, (a, b) => new AddMonths(a, b)),
-            "addDays" => ParsePair(part, at, (a, b) => new AddDays(a, b)),
-            "addWorkingDays" => ParsePair(part, at, (a, b) => new AddWorkingDays(a, b)),
-            "daysBetween" => ParsePair(part, at, (from, to) => new DaysBetween(from, to)),
-            "monthsBetween" => ParsePair(part, at, (a, b) => new MonthsBetween(a, b)),
+            "mean" => new Mean(ParseList(argument, argumentPath)),
+            "nextDay" => new NextDay(Parse(argument, argumentPath)),
+            "endOfYear" => new EndOfYear(Parse(argument, argumentPath)),
+            "words" => new WordsTerm(ParseList(argument, argumentPath)),
+            "years" => new YearsTerm(ParseList(argument, argumentPath)),
+            "plain" => new PlainNumber(Parse(argument, argumentPath)),
+            "share" => ParsePair(argument, argumentPath, (a, b) => new ShareOf(a, b)),
+            "dayOfPeriod" => new DayOfPeriod(Parse(argument, argumentPath)),
+            "firstWorkingDayOnOrAfter" => new FirstWorkingDayOnOrAfter(Parse(argument, argumentPath)),
+            "figures" => new FiguresTerm(ParseText(argument, argumentPath)),
+            "addMonths" => ParsePair(argument, argumentPath, (a, b) => new AddMonths(a, b)),
+            "addDays" => ParsePair(argument, argumentPath, (a, b) => new AddDays(a, b)),
+            "addWorkingDays" => ParsePair(argument, argumentPath, (a, b) => new AddWorkingDays(a, b)),
+            "daysBetween" => ParsePair(argument, argumentPath, (from, to) => new DaysBetween(from, to)),
+            "monthsBetween" => ParsePair(argument, argumentPath, (a, b) => new MonthsBetween(a, b)),
             "latest" => new LatestTerm([
-                .. ParseList(part, at)
+                .. ParseList(argument, argumentPath)
                     .Select(
                         (item, i) =>
                             item is PathTerm term
                                 ? term.Path
-                                : throw new DefinitionException($"{at}[{i}]", "Cần một đường dẫn.", "Enter a path.")
+                                : throw new DefinitionException($"{argumentPath}[{i}]", "Cần một đường dẫn.", "Enter a path.")
                     ),
             ]),
-            "holds" => new HoldsTerm(ConditionJson.Parse(part, at)),
+            "holds" => new HoldsTerm(ConditionJson.Parse(argument, argumentPath)),
             "cap" => new CapTerm(
-                Text(part, at),
+                ParseText(argument, argumentPath),
                 Required("of", "Thiếu số dùng để tính mức tối đa.", "Choose the number that the maximum is based on.")
             ),
             "needed" => new NeededTerm(
-                Text(part, at),
+                ParseText(argument, argumentPath),
                 Required("of", "Thiếu số người được tính.", "Choose the number of eligible voters.")
             ),
             "first" => new FirstTerm(
-                part.ValueKind == JsonValueKind.Array
-                    ? [.. part.EnumerateArray().Select((element, i) => Case(element, $"{at}[{i}]"))]
-                    : throw new DefinitionException(at, "Cần một danh sách.", "Choose a list.")
+                argument.ValueKind == JsonValueKind.Array
+                    ? [.. argument.EnumerateArray().Select((element, i) => ParseCase(element, $"{argumentPath}[{i}]"))]
+                    : throw new DefinitionException(argumentPath, "Cần một danh sách.", "Choose a list.")
             ),
-            "members" => new MembersTerm(ConditionJson.Parse(part, at), Optional("of"), Columns(json, path)),
-            "within" => ParsePair(part, at, (a, b) => new WithinTerm(a, b)),
-            "yearsBetween" => ParsePair(part, at, (a, b) => new YearsBetween(a, b)),
+            "members" => new MembersTerm(ConditionJson.Parse(argument, argumentPath), Optional("of"), ParseColumns(json, path)),
+            "within" => ParsePair(argument, argumentPath, (a, b) => new WithinTerm(a, b)),
+            "yearsBetween" => ParsePair(argument, argumentPath, (a, b) => new YearsBetween(a, b)),
             "reached" => new ReachedTerm(
-                Text(part, at),
+                ParseText(argument, argumentPath),
                 Required("of", "Thiếu số để so với các mốc.", "Choose the number to compare with the thresholds.")
             ),
-            "startOfYear" => new StartOfYear(Parse(part, at)),
-            "startOfQuarter" => new StartOfQuarter(Parse(part, at)),
+            "startOfYear" => new StartOfYear(Parse(argument, argumentPath)),
+            "startOfQuarter" => new StartOfQuarter(Parse(argument, argumentPath)),
             "cases" => new CasesTerm(
-                Text(part, at),
+                ParseText(argument, argumentPath),
                 Required("since", "Thiếu ngày bắt đầu đếm.", "Choose the date to count from."),
-                json.TryGetProperty("ended", out var ended) ? Texts(ended, $"{path}.ended") : [],
+                json.TryGetProperty("ended", out var ended) ? ParseTexts(ended, $"{path}.ended") : [],
                 json.TryGetProperty("give", out _) ? ParseFigure(json, path) : null
             ),
             "records" => new RecordsTerm(
-                Text(part, at),
+                ParseText(argument, argumentPath),
                 Optional("member"),
                 Optional("keptBy"),
-                Columns(json, path, "where"),
-                json.TryGetProperty("give", out _) ? TextProperty(json, path, "give") : null
+                ParseColumns(json, path, "where"),
+                json.TryGetProperty("give", out _) ? ParseTextProperty(json, path, "give") : null
             ),
-            "minus" => new Minus(Parse(part, at)),
-            "sum" => new Sum(ParseList(part, at)),
-            "min" => new Least(ParseList(part, at)),
-            "max" => new Greatest(ParseList(part, at)),
-            _ => new LastWorkingDayOnOrBefore(Parse(part, at)),
+            "minus" => new Minus(Parse(argument, argumentPath)),
+            "sum" => new Sum(ParseList(argument, argumentPath)),
+            "min" => new Least(ParseList(argument, argumentPath)),
+            "max" => new Greatest(ParseList(argument, argumentPath)),
+            _ => new LastWorkingDayOnOrBefore(Parse(argument, argumentPath)),
         };
 
         Term? Optional(string property) =>
@@ -132,7 +132,7 @@ internal static class TermJson
             json.TryGetProperty("that", out var that) ? ConditionJson.Parse(that, $"{path}.that") : null;
     }
 
-    private static (Condition? When, Term Is) Case(JsonElement json, string path) =>
+    private static (Condition? When, Term Is) ParseCase(JsonElement json, string path) =>
         json.Property("is") is { } value
             ? (
                 json.TryGetProperty("when", out var when) ? ConditionJson.Parse(when, $"{path}.when") : null,
@@ -144,7 +144,7 @@ internal static class TermJson
                 "Enter the value to use when the condition is met."
             );
 
-    private static ImmutableSortedDictionary<string, Term> Columns(
+    private static ImmutableSortedDictionary<string, Term> ParseColumns(
         JsonElement json,
         string path,
         string name = "with"
@@ -167,7 +167,7 @@ internal static class TermJson
         string? found = null;
         foreach (var property in json.EnumerateObject())
         {
-            if (!Names.Contains(property.Name))
+            if (!ComputationNames.Contains(property.Name))
                 continue;
             if (found is not null)
                 return null;
@@ -188,7 +188,7 @@ internal static class TermJson
 
     /// <summary>Reads "give": which figure of the cases' meetings the term returns.</summary>
     private static string ParseFigure(JsonElement json, string path) =>
-        TextProperty(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score
+        ParseTextProperty(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score
             ? json.GetProperty("give").GetString()!
             : throw new DefinitionException(
                 $"{path}.give",
@@ -196,15 +196,15 @@ internal static class TermJson
                 "Choose “attendance” or “score”."
             );
 
-    private static ImmutableArray<string> Texts(JsonElement json, string path) =>
+    private static ImmutableArray<string> ParseTexts(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.Array
-            ? [.. json.EnumerateArray().Select((item, i) => Text(item, $"{path}[{i}]"))]
-            : [Text(json, path)];
+            ? [.. json.EnumerateArray().Select((item, i) => ParseText(item, $"{path}[{i}]"))]
+            : [ParseText(json, path)];
 
-    private static string TextProperty(JsonElement json, string path, string name) =>
-        Text(json.TryGetProperty(name, out var value) ? value : default, $"{path}.{name}");
+    private static string ParseTextProperty(JsonElement json, string path, string name) =>
+        ParseText(json.TryGetProperty(name, out var value) ? value : default, $"{path}.{name}");
 
-    public static string Text(JsonElement json, string path) =>
+    public static string ParseText(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.String && json.GetString() is { Length: > 0 } text
             ? text
             : throw new DefinitionException(path, "Cần một tên.", "Enter a name.");

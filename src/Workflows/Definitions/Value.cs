@@ -65,7 +65,7 @@ public abstract record Value
     /// <summary>As printed in a Vietnamese sentence: dates 05/02/2026, numbers 1.950, lists with commas.</summary>
     public abstract string Print();
 
-    /// <summary>The same, but a share is rounded as on a paper (<see cref="Percent.Rounded"/>).</summary>
+    /// <summary>The same, but a share is rounded as on a paper (<see cref="Percent.FormatRounded"/>).</summary>
     public virtual string PrintRounded() => Print();
 
     /// <summary>As printed in a sentence of each language, when nothing is known of its field.</summary>
@@ -172,7 +172,7 @@ public abstract record Value
     {
         public override string Print() => Percent.Format(Part, Total);
 
-        public override string PrintRounded() => Percent.Rounded(Part, Total);
+        public override string PrintRounded() => Percent.FormatRounded(Part, Total);
 
         public override JsonNode? ToJson() => JsonValue.Create(Part / Total);
     }

@@ -10,20 +10,20 @@ public static class Digest
     /// reported, or if its consequence or due date has changed. A late or parked line is news again <see cref="DigestItem.RepeatEvery"/>
     /// working days after its last report. A line that is due soon is reported once.
     /// </summary>
-    public static ImmutableArray<DigestLine> Lines(
+    public static ImmutableArray<DigestLine> BuildLines(
         IEnumerable<DigestItem> items,
-        IEnumerable<ReportedDeadline> told,
+        IEnumerable<ReportedDeadline> reported,
         DateOnly today,
-        int soon
+        int dueSoonDays
     )
     {
-        var known = told.ToDictionary(line => (line.Case, line.Deadline));
+        var lastReports = reported.ToDictionary(line => (line.Case, line.Deadline));
         var lines =
             from item in items.DistinctBy(item => (item.Case, item.Deadline))
-            let consequence = item.ConsequenceOn(today, soon)
+            let consequence = item.ConsequenceOn(today, dueSoonDays)
             where consequence is not null
-            let before = known.GetValueOrDefault((item.Case, item.Deadline))
-            select new DigestLine(item, consequence.Value, before, IsNews(item, consequence.Value, before, today));
+            let lastReport = lastReports.GetValueOrDefault((item.Case, item.Deadline))
+            select new DigestLine(item, consequence.Value, lastReport, IsNews(item, consequence.Value, lastReport, today));
         return
         [
             .. lines

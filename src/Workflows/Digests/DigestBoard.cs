@@ -8,9 +8,9 @@ namespace Procedures.Digests;
 /// </summary>
 public sealed class DigestBoard
 {
-    private readonly ILookup<PersonId, DigestItem> ofPerson;
-    private readonly ILookup<OrganisationId, DigestItem> ofPlace,
-        ofLevelBelow;
+    private readonly ILookup<PersonId, DigestItem> byAssignee;
+    private readonly ILookup<OrganisationId, DigestItem> byOrganisation,
+        overdueByParent;
     private readonly IReadOnlyCollection<DigestItem> parked;
 
     public DigestBoard(IEnumerable<DigestItem> items, OrganisationDirectory tree, DateOnly today)
@@ -18,10 +18,10 @@ public sealed class DigestBoard
         var all = items.ToArray();
         var visibleToLeaders = all.Where(item => !item.Secret && !item.IsParked).ToArray();
         parked = [.. all.Where(item => item.IsParked && !item.Secret)];
-        ofPerson = Pairs(all.Where(item => !item.IsParked), item => item.Handlers)
+        byAssignee = PairWithKeys(all.Where(item => !item.IsParked), item => item.Handlers)
             .ToLookup(pair => pair.Key, pair => pair.Item);
-        ofPlace = Pairs(visibleToLeaders, item => item.Places).ToLookup(pair => pair.Key, pair => pair.Item);
-        ofLevelBelow = Pairs(visibleToLeaders.Where(item => today > item.Due), item =>
+        byOrganisation = PairWithKeys(visibleToLeaders, item => item.Places).ToLookup(pair => pair.Key, pair => pair.Item);
+        overdueByParent = PairWithKeys(visibleToLeaders.Where(item => today > item.Due), item =>
                 item.Places.Where(place => tree.Find(place) is not null && place != tree.Root)
                     .Select(place => tree.Place("above", place, today)!.Value)
             )
@@ -30,16 +30,16 @@ public sealed class DigestBoard
 
     /// <summary>Returns the items that concern a leader, each once and in no particular order.</summary>
     public IEnumerable<DigestItem> For(Leader leader) =>
-        ofPerson[leader.Person]
+        byAssignee[leader.Person]
             .Concat(
                 leader
-                    .Leads.SelectMany(place => ofPlace[place].Concat(ofLevelBelow[place]))
+                    .Leads.SelectMany(place => byOrganisation[place].Concat(overdueByParent[place]))
                     .Concat(leader.Administrator ? parked : [])
                     .Where(item => leader.Paths.Any(path => item.UnitPath.StartsWith(path, StringComparison.Ordinal)))
             )
             .DistinctBy(item => (item.Case, item.Deadline));
 
-    private static IEnumerable<(TKey Key, DigestItem Item)> Pairs<TKey>(
+    private static IEnumerable<(TKey Key, DigestItem Item)> PairWithKeys<TKey>(
         IEnumerable<DigestItem> items,
         Func<DigestItem, IEnumerable<TKey>> keys
     ) => items.SelectMany(item => keys(item).Distinct().Select(key => (key, item)));

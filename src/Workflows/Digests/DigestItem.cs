@@ -51,14 +51,14 @@ public sealed record DigestItem(
     public bool ComesRound { get; init; }
 
     /// <summary>Returns the item's consequence, or null if there is nothing to report yet.</summary>
-    /// <param name="soon">an item counts as due soon this many working days before its due date</param>
-    public Consequence? ConsequenceOn(DateOnly today, int soon)
+    /// <param name="dueSoonDays">an item counts as due soon this many working days before its due date</param>
+    public Consequence? ConsequenceOn(DateOnly today, int dueSoonDays)
     {
         if (IsParked)
             return Consequence.Parked;
         if (today > Due)
             return Statutory ? Consequence.StatutoryLate : Consequence.InternalLate;
-        return Calendar.WorkingDaysBetween(today, Due) <= soon ? Consequence.DueSoon : null;
+        return Calendar.WorkingDaysBetween(today, Due) <= dueSoonDays ? Consequence.DueSoon : null;
     }
 
     /// <summary>Returns the working days late, or 0 if the item is not late. If only days off have passed, it is one day late.</summary>

@@ -64,17 +64,17 @@ public static class Morning
         MaxParked = 5;
 
     /// <param name="lines">the deadlines that concern the reader, from the <see cref="DigestBoard"/></param>
-    /// <param name="reminded">true if a reminder or a notice waits for the reader</param>
+    /// <param name="hasReminder">true if a reminder or a notice waits for the reader</param>
     public static MorningPlan Plan(
         Leader reader,
-        IReadOnlyCollection<OwnWork> own,
+        IReadOnlyCollection<OwnWork> ownTasks,
         IReadOnlyCollection<DigestLine> lines,
-        bool reminded,
+        bool hasReminder,
         OrganisationDirectory tree,
         DateOnly today
     )
     {
-        var unrestricted = own.Where(work => !work.Restricted)
+        var unrestricted = ownTasks.Where(work => !work.Restricted)
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();
@@ -88,7 +88,7 @@ public static class Morning
             .ToArray();
         var parked = lines.Where(line => line.Consequence == Consequence.Parked).ToArray();
         var hasNews =
-            reminded
+            hasReminder
             || unrestricted.Any(work => work.IsNews)
             || ownLines
                 .Where(line => line.Consequence != Consequence.DueSoon)
@@ -101,7 +101,7 @@ public static class Morning
             unrestricted.Length - listed.Length,
             [.. LateUnits(overdueBelow, reader, tree, today).Take(MaxUnits)],
             [.. parked.Select(line => line.Item.Case).Distinct().Take(MaxParked)],
-            own.Count(work => work.Restricted),
+            ownTasks.Count(work => work.Restricted),
             [
                 .. ownLines
                     .Concat(overdueBelow)

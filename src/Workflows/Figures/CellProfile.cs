@@ -26,7 +26,7 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
     /// <summary>The kind of cell that is based on where its members live, not on where they work.</summary>
     public const string Residential = "residential";
 
-    private static readonly string[] Settlements =
+    private static readonly string[] SettlementPrefixes =
     [
         "thôn",
         "làng",
@@ -63,7 +63,7 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
         var shortName = name.StartsWith("Chi bộ ", StringComparison.OrdinalIgnoreCase)
             ? name.AsSpan("Chi bộ ".Length)
             : name;
-        foreach (var word in Settlements)
+        foreach (var word in SettlementPrefixes)
             if (
                 shortName.StartsWith(word, StringComparison.OrdinalIgnoreCase)
                 && (shortName.Length == word.Length || shortName[word.Length] == ' ')

@@ -52,7 +52,7 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
         var joined = (DateOnly?)null;
         var hasEnded = false;
         var isReadmitted = false;
-        foreach (var (record, from, to) in MemberHistory.Known(rows, at))
+        foreach (var (record, from, to) in MemberHistory.KnownStretches(rows, at))
         {
             if (record.IsMember)
             {

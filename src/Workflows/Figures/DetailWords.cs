@@ -14,19 +14,19 @@ internal sealed class DetailWords
     private static readonly JsonElement File = Load();
 
     /// <summary>Words that show that a course is not finished.</summary>
-    private static readonly string[] Unfinished = [.. KeysIn(File.GetProperty("unfinished"))];
+    private static readonly string[] UnfinishedWords = [.. KeysIn(File.GetProperty("unfinished"))];
 
     private readonly FrozenDictionary<string, string> lines;
-    private readonly (string Words, string Line)[] beginnings;
+    private readonly (string Words, string Line)[] prefixes;
 
     /// <summary>
     /// Caches the results, because a whole province is read at once and its members share a few spellings.
     /// </summary>
-    private readonly Recent<string, string?> recent;
+    private readonly Recent<string, string?> cache;
 
     public DetailWords(string detail)
     {
-        recent = new(places: 1_024, Find);
+        cache = new(capacity: 1_024, Find);
         (string Words, string Line)[] all =
         [
             .. File.GetProperty(detail)
@@ -34,7 +34,7 @@ internal sealed class DetailWords
                 .SelectMany(line => KeysIn(line.Value).Select(words => (words, line.Name))),
         ];
         lines = all.ToFrozenDictionary(entry => entry.Words.TrimEnd('*', ' '), entry => entry.Line);
-        beginnings =
+        prefixes =
         [
             .. all.Where(entry => entry.Words.EndsWith(AnySubject, StringComparison.Ordinal))
                 .Select(entry => (entry.Words.TrimEnd('*'), entry.Line)),
@@ -42,15 +42,15 @@ internal sealed class DetailWords
     }
 
     /// <summary>Returns null for a value that is missing or not understood.</summary>
-    public string? LineOf(string? typed) => recent.Get(typed ?? "");
+    public string? LineOf(string? typed) => cache.Get(typed ?? "");
 
     private string? Find(string typed)
     {
         var key = KeyOf(typed);
         if (lines.TryGetValue(key, out var line))
             return line;
-        var begun = beginnings.FirstOrDefault(entry => key.StartsWith(entry.Words, StringComparison.Ordinal)).Line;
-        return begun is null || key.Split(' ', '(', ')').Intersect(Unfinished).Any() ? null : begun;
+        var lineByPrefix = prefixes.FirstOrDefault(entry => key.StartsWith(entry.Words, StringComparison.Ordinal)).Line;
+        return lineByPrefix is null || key.Split(' ', '(', ')').Intersect(UnfinishedWords).Any() ? null : lineByPrefix;
     }
 
     private static string KeyOf(string? words) => TextFolding.Fold(words?.Replace(',', ' '));

@@ -29,7 +29,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         TasksInTime = "tasks-in-time",
         LateTransfers = "late-transfers",
         Growth = "growth",
-        Kinds = "kinds.";
+        KindPrefix = "kinds.";
 
     /// <summary>True if the figure counts events during the period. False if it counts the state at the period's end.</summary>
     public bool IsFlow { get; init; }
@@ -203,12 +203,12 @@ public sealed record Figure(string Id, Text Name, Text Counts)
             new("hồ sơ có việc đã quá hạn hôm nay", "cases that currently have an overdue task")
         ),
         .. OrganisationKinds.All.Select(kind => new Figure(
-            Kinds + kind.Id,
+            KindPrefix + kind.Id,
             kind.Name,
             new("trên tổng số chi bộ", "of all cells")
         )),
         new(
-            Kinds + OrganisationKinds.Unsaid,
+            KindPrefix + OrganisationKinds.Unspecified,
             new("Chưa ghi loại hình", "Type not recorded"),
             new("trên tổng số chi bộ", "of all cells")
         ),
@@ -217,5 +217,5 @@ public sealed record Figure(string Id, Text Name, Text Counts)
     public static Figure? Find(string id) => All.FirstOrDefault(figure => figure.Id == id);
 
     /// <summary>True for the figures that count cells by kind of place. Together they add up to all cells.</summary>
-    public bool IsOfKind => Id.StartsWith(Kinds, StringComparison.Ordinal);
+    public bool IsOfKind => Id.StartsWith(KindPrefix, StringComparison.Ordinal);
 }

@@ -15,8 +15,8 @@ public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period
     /// <summary>
     /// Returns the number of members with which later years are compared: the earliest one entered for a whole year before the period.
     /// </summary>
-    public static FigureEntry? BaseOf(FigurePeriod period, ImmutableArray<FigureEntry> standing) =>
-        standing
+    public static FigureEntry? FindBaseline(FigurePeriod period, ImmutableArray<FigureEntry> currentEntries) =>
+        currentEntries
             .Where(entry =>
                 entry is { Kind: Typed, Figure: Figures.Figure.Members }
                 && entry.Period.IsYear
@@ -27,7 +27,7 @@ public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period
     /// <summary>
     /// Returns the last entry of each figure and period, without those that were cancelled. The entries must be in the order of writing.
     /// </summary>
-    public static ImmutableArray<FigureEntry> Standing(IEnumerable<FigureEntry> entries)
+    public static ImmutableArray<FigureEntry> CurrentEntries(IEnumerable<FigureEntry> entries)
     {
         var last = new Dictionary<(string, string, FigurePeriod), FigureEntry>();
         foreach (var entry in entries)

@@ -33,7 +33,7 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
         (Transfers, new("Chuyển sinh hoạt đảng quá hạn", "Overdue transfers")),
     ];
 
-    private static readonly Lazy<FrozenDictionary<string, FigureFeed>> Earlier = new(ReadEarlier);
+    private static readonly Lazy<FrozenDictionary<string, FigureFeed>> LegacyFeeds = new(ReadLegacyFeeds);
 
     /// <summary>Returns the figure that a procedure feeds, according to its newest version.</summary>
     /// <remarks>Workflows that were stored before "feeds" existed feed what earlier-feeds.json says, until one of their versions names a figure.</remarks>
@@ -44,7 +44,7 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
             return null;
         if (newest.Feeds is { } named)
             return named;
-        if (!Earlier.Value.TryGetValue(newest.Id, out var earlier))
+        if (!LegacyFeeds.Value.TryGetValue(newest.Id, out var earlier))
             return null;
         return newestFirst.Any(version => version.Feeds is not null) ? null : earlier;
     }
@@ -54,7 +54,7 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
             ? new(figure, source["counts"].Text, source["leavesOut"].Text)
             : null;
 
-    private static FrozenDictionary<string, FigureFeed> ReadEarlier()
+    private static FrozenDictionary<string, FigureFeed> ReadLegacyFeeds()
     {
         using var file = typeof(FigureFeed).Assembly.GetManifestResourceStream("earlier-feeds.json")!;
         return JsonSerializer

@@ -29,7 +29,7 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
     public Text? Later =>
         Live is { N: { } live } && Now.N is { } locked && live != locked
             ? new(
-                $"nhập sau khi chốt: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}",
+                $"nhập sau khi chốt: {(live > locked ? "+" : "−")}{FigureNumber.FormatVietnamese(Math.Abs(live - locked))}",
                 $"entered after locking: {(live > locked ? "+" : "−")}{Numbers.Format(Math.Abs(live - locked)).En}"
             )
             : null;

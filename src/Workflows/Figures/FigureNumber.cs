@@ -20,9 +20,9 @@ public readonly record struct FigureNumber(
     public static readonly Text Partial = new("số liệu một phần", "partial data");
 
     /// <summary>Returns the number of events in a period. If the register began within the period, a count of zero is unknown.</summary>
-    /// <param name="begins">the first day for which the register has data; null if it has none</param>
-    public static FigureNumber FromEvents(long count, FigurePeriod period, DateOnly? begins) =>
-        begins <= period.First || (begins <= period.Last && count > 0) ? new(count) : Unknown;
+    /// <param name="registerStart">the first day for which the register has data; null if it has none</param>
+    public static FigureNumber FromEvents(long count, FigurePeriod period, DateOnly? registerStart) =>
+        registerStart <= period.First || (registerStart <= period.Last && count > 0) ? new(count) : Unknown;
 
     [JsonIgnore]
     public bool IsKnown => N is not null;
@@ -33,7 +33,7 @@ public readonly record struct FigureNumber(
 
     /// <summary>The percentage in the given language.</summary>
     public string? PercentIn(Language language) =>
-        N is { } part && Of is { } whole and > 0 ? Procedures.Percent.FormatInFull(part, whole, language) : null;
+        N is { } part && Of is { } whole and > 0 ? Procedures.Percent.FormatWithDecimals(part, whole, language) : null;
 
     /// <summary>The number as it is shown: "1,465/1,576", "787", "none yet" or "–".</summary>
     [JsonIgnore]
@@ -43,7 +43,7 @@ public readonly record struct FigureNumber(
             (null, _) => new("chưa có", "none yet"),
             (_, 0) => new("–"),
             ({ } n, null) => Numbers.Format(n),
-            ({ } n, { } of) => new($"{Written(n)}/{Written(of)}", $"{Numbers.Format(n).En}/{Numbers.Format(of).En}"),
+            ({ } n, { } of) => new($"{FormatVietnamese(n)}/{FormatVietnamese(of)}", $"{Numbers.Format(n).En}/{Numbers.Format(of).En}"),
         };
 
     /// <summary>Adds up shares. The sum of an empty list is unknown.</summary>
@@ -51,16 +51,16 @@ public readonly record struct FigureNumber(
         parts.Aggregate(Unknown, (sum, part) => new((sum.N ?? 0) + part.N, (sum.Of ?? 0) + part.Of));
 
     /// <summary>Returns this count minus an earlier one. Null if either is unknown.</summary>
-    public long? Since(FigureNumber before) => N - before.N;
+    public long? DifferenceSince(FigureNumber before) => N - before.N;
 
     /// <summary>Describes the change: "down 32", "up 739" or "no change". Null if either number is unknown.</summary>
     public Text? ChangeSince(FigureNumber before) =>
-        Since(before) switch
+        DifferenceSince(before) switch
         {
             null => null,
             0 => new("không đổi", "no change"),
-            > 0 and var more => new($"tăng {Written(more)}", $"up {Numbers.Format(more).En}"),
-            var less => new($"giảm {Written(-less.Value)}", $"down {Numbers.Format(-less.Value).En}"),
+            > 0 and var more => new($"tăng {FormatVietnamese(more)}", $"up {Numbers.Format(more).En}"),
+            var less => new($"giảm {FormatVietnamese(-less.Value)}", $"down {Numbers.Format(-less.Value).En}"),
         };
 
     /// <summary>
@@ -68,9 +68,9 @@ public readonly record struct FigureNumber(
     /// </summary>
     public string? GrowthSince(FigureNumber before, Language language) =>
         N is { } now && before.N is { } then and > 0
-            ? $"{(now < then ? "−" : "+")}{Procedures.Percent.FormatInFull(Math.Abs(now - then), then, language)}"
+            ? $"{(now < then ? "−" : "+")}{Procedures.Percent.FormatWithDecimals(Math.Abs(now - then), then, language)}"
             : null;
 
     /// <summary>Formats a number in Vietnamese: 147.994.</summary>
-    public static string Written(long number) => Language.Vietnamese.Number(number);
+    public static string FormatVietnamese(long number) => Language.Vietnamese.Number(number);
 }

@@ -15,27 +15,27 @@ public static class FigureSplit
         ByArea = "area";
 
     /// <summary>The dimensions by which a figure can be broken down.</summary>
-    public static readonly ImmutableArray<string> Ways = [ByUnit, ByKind, ByArea];
+    public static readonly ImmutableArray<string> Dimensions = [ByUnit, ByKind, ByArea];
 
     public static ImmutableArray<FigurePart> Split(
-        string way,
+        string dimension,
         RegisterFigures register,
         OrganisationId unit,
         FigurePeriod period
     )
     {
         var tree = register.Tree;
-        var parts = new Dictionary<string, int>();
-        var cells = new List<int>();
+        var partIndexes = new Dictionary<string, int>();
+        var cellCounts = new List<int>();
         // a cell belongs to the part that it was in on the day being counted
         int FindOrAddPart(OrganisationId cell, DateOnly day)
         {
-            if (PartOf(way, cell, unit, tree, day) is not { } id)
+            if (PartOf(dimension, cell, unit, tree, day) is not { } id)
                 return -1;
-            if (parts.TryGetValue(id, out var at))
+            if (partIndexes.TryGetValue(id, out var at))
                 return at;
-            cells.Add(0);
-            return parts[id] = cells.Count - 1;
+            cellCounts.Add(0);
+            return partIndexes[id] = cellCounts.Count - 1;
         }
         foreach (
             var organisation in TreeCounts
@@ -43,26 +43,26 @@ public static class FigureSplit
                 .Where(candidate => OrganisationTypes.IsCell(tree.TypeAt(candidate.Id, period.Last)))
         )
             if (FindOrAddPart(organisation.Id, period.Last) is >= 0 and var at)
-                cells[at]++;
+                cellCounts[at]++;
         // parts that no longer exist on the last day still keep their events
         foreach (var move in register.Members.ForPeriod(period).Moves)
             FindOrAddPart(move.Cell, move.Day);
         int FindPart(OrganisationId cell, DateOnly day) =>
-            PartOf(way, cell, unit, tree, day) is { } id ? parts.GetValueOrDefault(id, -1) : -1;
-        var now = MemberCounts.Count(register.Members, period, cells.Count, FindPart);
-        var before = MemberCounts.Count(register.Members, period.YearBefore, cells.Count, FindPart);
+            PartOf(dimension, cell, unit, tree, day) is { } id ? partIndexes.GetValueOrDefault(id, -1) : -1;
+        var now = MemberCounts.Count(register.Members, period, cellCounts.Count, FindPart);
+        var before = MemberCounts.Count(register.Members, period.YearBefore, cellCounts.Count, FindPart);
         var isKnownBefore = register.IsKnown(unit, period.YearBefore);
         return
         [
-            .. parts
+            .. partIndexes
                 .Where(part =>
-                    cells[part.Value] + now[part.Value].Members + now[part.Value].Admitted + now[part.Value].StruckOff
+                    cellCounts[part.Value] + now[part.Value].Members + now[part.Value].Admitted + now[part.Value].StruckOff
                     > 0
                 )
                 .Select(part => new FigurePart(
                     part.Key,
-                    NameOf(way, part.Key, tree),
-                    cells[part.Value],
+                    NameOf(dimension, part.Key, tree),
+                    cellCounts[part.Value],
                     now[part.Value],
                     isKnownBefore ? before[part.Value] : null
                 )),
@@ -109,7 +109,7 @@ public static class FigureSplit
             ByUnit => tree.Find(new OrganisationId(int.Parse(id, CultureInfo.InvariantCulture))) is { } organisation
                 ? new(organisation.Name, organisation.NameEn)
                 : new(id),
-            ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Type not recorded"),
+            ByKind when id == OrganisationKinds.Unspecified => new("Chưa ghi loại hình", "Type not recorded"),
             ByKind => OrganisationKinds.LabelOf(id),
             _ => id switch
             {

@@ -18,7 +18,7 @@ public sealed class MemberBook
     private readonly ImmutableArray<CountedMember> settled,
         newer;
     private readonly ImmutableHashSet<PersonId> changed;
-    private readonly Lazy<FrozenDictionary<OrganisationId, DateOnly>> begins;
+    private readonly Lazy<FrozenDictionary<OrganisationId, DateOnly>> firstDayByCell;
     private readonly ConcurrentDictionary<FigurePeriod, PeriodMembers> periods = new();
 
     public static readonly MemberBook Empty = new([], [], []);
@@ -32,7 +32,7 @@ public sealed class MemberBook
         this.settled = settled;
         this.changed = changed;
         this.newer = newer;
-        begins = new(FindBeginnings);
+        firstDayByCell = new(FindFirstDayByCell);
     }
 
     /// <param name="spans">the spans of one person must be adjacent and in date order</param>
@@ -41,20 +41,20 @@ public sealed class MemberBook
     /// <summary>Returns the book with new histories for some people.</summary>
     /// <param name="people">the people whose histories changed</param>
     /// <param name="spans">their whole histories now</param>
-    public MemberBook With(IReadOnlyCollection<PersonId> people, IEnumerable<CountedMember> spans)
+    public MemberBook WithHistories(IReadOnlyCollection<PersonId> people, IEnumerable<CountedMember> spans)
     {
         if (people.Count == 0)
             return this;
-        var known = people.ToHashSet();
-        ImmutableArray<CountedMember> pending = [.. newer.Where(member => !known.Contains(member.Person)), .. spans];
-        var all = changed.Union(known);
-        return all.Count <= MaxPendingChanges
-            ? new(settled, all, pending)
-            : new([.. settled.Where(member => !all.Contains(member.Person)), .. pending], [], []);
+        var updatedPeople = people.ToHashSet();
+        ImmutableArray<CountedMember> pending = [.. newer.Where(member => !updatedPeople.Contains(member.Person)), .. spans];
+        var allChanged = changed.Union(updatedPeople);
+        return allChanged.Count <= MaxPendingChanges
+            ? new(settled, allChanged, pending)
+            : new([.. settled.Where(member => !allChanged.Contains(member.Person)), .. pending], [], []);
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
-    public IEnumerable<CountedMember> On(DateOnly day) => Stretches().Where(span => span.Covers(day) && span.Counts);
+    public IEnumerable<CountedMember> On(DateOnly day) => AllSpans().Where(span => span.Covers(day) && span.Counts);
 
     /// <summary>Returns the membership changes in a period, and the members at its end.</summary>
     public PeriodMembers ForPeriod(FigurePeriod period)
@@ -69,11 +69,11 @@ public sealed class MemberBook
     /// <summary>
     /// Returns the first day on which the register has full members of any of these cells, or null. Earlier numbers are unknown.
     /// </summary>
-    public DateOnly? Begins(IEnumerable<OrganisationId> cells)
+    public DateOnly? FirstKnownDay(IEnumerable<OrganisationId> cells)
     {
         DateOnly? first = null;
         foreach (var cell in cells)
-            if (begins.Value.TryGetValue(cell, out var day) && !(first <= day))
+            if (firstDayByCell.Value.TryGetValue(cell, out var day) && !(first <= day))
                 first = day;
         return first;
     }
@@ -94,7 +94,7 @@ public sealed class MemberBook
     public IEnumerable<(CountedMember Who, DateOnly Day)> Decided(FigurePeriod period)
     {
         var last = default((PersonId, DateOnly));
-        foreach (var span in Stretches())
+        foreach (var span in AllSpans())
         {
             // between the decision and the ceremony the person is still an applicant
             var awaitsCeremony = span.State == MemberStates.Applicant && span.To == DateOnly.MaxValue;
@@ -114,7 +114,7 @@ public sealed class MemberBook
     public IEnumerable<CountedMember> MadeFull(FigurePeriod period)
     {
         CountedMember? before = null;
-        foreach (var span in Stretches())
+        foreach (var span in AllSpans())
         {
             var wasProbationary = before?.Person == span.Person && before.State == MemberStates.Probationary;
             if (wasProbationary && span is { State: MemberStates.Official, Counts: true } && period.Covers(span.From))
@@ -123,13 +123,13 @@ public sealed class MemberBook
         }
     }
 
-    private IEnumerable<CountedMember> Stretches() =>
+    private IEnumerable<CountedMember> AllSpans() =>
         changed.IsEmpty ? settled : settled.Where(member => !changed.Contains(member.Person)).Concat(newer);
 
-    private FrozenDictionary<OrganisationId, DateOnly> FindBeginnings()
+    private FrozenDictionary<OrganisationId, DateOnly> FindFirstDayByCell()
     {
         var first = new Dictionary<OrganisationId, DateOnly>();
-        foreach (var member in Stretches())
+        foreach (var member in AllSpans())
             if (
                 member.State == MemberStates.Official
                 && member.Counts
@@ -216,7 +216,7 @@ public sealed class MemberBook
         else if (
             joined.Last < current.From
             && period.Covers(current.From)
-            && (isReadmitted || begins.Value.GetValueOrDefault(current.Cell, current.From) < current.From)
+            && (isReadmitted || firstDayByCell.Value.GetValueOrDefault(current.Cell, current.From) < current.From)
         )
             moves.Add(new(current, current.From, MemberMoves.Arrived, null, current.Cell));
     }

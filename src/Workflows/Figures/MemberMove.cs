@@ -42,8 +42,8 @@ public static class MemberMoves
         Expelled = MemberStates.Expelled,
         Deceased = MemberStates.Deceased;
 
-    public static readonly ImmutableArray<string> In = [Admitted, Arrived, Restored],
-        Out = [Deceased, Expelled, StruckOff, StruckOffProbationary, AdmissionCancelled, Left, Departed, OffList];
+    public static readonly ImmutableArray<string> Increases = [Admitted, Arrived, Restored],
+        Decreases = [Deceased, Expelled, StruckOff, StruckOffProbationary, AdmissionCancelled, Left, Departed, OffList];
 
     /// <summary>Returns the kind of departure, from the person's state after it.</summary>
     internal static string KindOfDeparture(CountedMember after) =>

@@ -5,10 +5,10 @@ namespace Procedures.Figures;
 /// <param name="IsSmall">the figure is hidden because it is small, and the reader is shown that it is small</param>
 public readonly record struct PublishedFigure(int? Number, bool IsSmall)
 {
-    /// <param name="least">the smallest figure that is shown</param>
-    public Text Words(int least) =>
+    /// <param name="smallestShown">the smallest figure that is shown</param>
+    public Text Describe(int smallestShown) =>
         Number is { } number ? Numbers.Format(number)
-        : IsSmall ? new($"dưới {least}", $"fewer than {least}")
+        : IsSmall ? new($"dưới {smallestShown}", $"fewer than {smallestShown}")
         : new("không nêu", "withheld");
 }
 

@@ -29,31 +29,31 @@ public sealed record RegisterFigures(
     {
         // Before the register began, its members are unknown. Its organisations are unknown too, because most have no
         // start date.
-        var begins = Begins(unit, period);
-        var knowsTree = Tree.Find(unit)?.Exists(period.Last) == true && !(begins > period.Last);
-        var found = knowsTree ? TreeCounts.Count(unit, Tree, period.Last, Profiles) : [];
-        var isKnown = begins <= period.Last;
-        found[Figure.Members] = isKnown ? new(counts.Members) : FigureNumber.Unknown;
-        found[Figure.Admitted] = FigureNumber.FromEvents(counts.Admitted, period, begins);
-        found[Figure.AdmittedDecided] = FigureNumber.FromEvents(counts.AdmittedDecided, period, begins);
-        found[Figure.StruckOff] = FigureNumber.FromEvents(counts.StruckOff, period, begins);
-        if (LeastOfficials > 0 && isKnown && found.TryGetValue(Figure.Cells, out var cells))
-            found[Figure.SmallCells] = new(SmallCells(unit, period).Count(), cells.N);
+        var firstKnownDay = FirstKnownDay(unit, period);
+        var knowsTree = Tree.Find(unit)?.Exists(period.Last) == true && !(firstKnownDay > period.Last);
+        var figures = knowsTree ? TreeCounts.Count(unit, Tree, period.Last, Profiles) : [];
+        var isKnown = firstKnownDay <= period.Last;
+        figures[Figure.Members] = isKnown ? new(counts.Members) : FigureNumber.Unknown;
+        figures[Figure.Admitted] = FigureNumber.FromEvents(counts.Admitted, period, firstKnownDay);
+        figures[Figure.AdmittedDecided] = FigureNumber.FromEvents(counts.AdmittedDecided, period, firstKnownDay);
+        figures[Figure.StruckOff] = FigureNumber.FromEvents(counts.StruckOff, period, firstKnownDay);
+        if (LeastOfficials > 0 && isKnown && figures.TryGetValue(Figure.Cells, out var cells))
+            figures[Figure.SmallCells] = new(SmallCells(unit, period).Count(), cells.N);
         if (Seats.Count > 0 && Tree.WithinAt(unit, period.Last).Any(Seats.ContainsKey))
-            found[Figure.VacantSeats] = new(Vacancies(unit, period.Last).Count());
-        return found;
+            figures[Figure.VacantSeats] = new(Vacancies(unit, period.Last).Count());
+        return figures;
     }
 
     /// <summary>Whether the register knows the members of a unit in a period, or in some of its days.</summary>
-    public bool IsKnown(OrganisationId unit, FigurePeriod period) => Begins(unit, period) <= period.Last;
+    public bool IsKnown(OrganisationId unit, FigurePeriod period) => FirstKnownDay(unit, period) <= period.Last;
 
     /// <summary>The first day on which the register knows members of a unit; null: it knows none.</summary>
-    public DateOnly? Begins(OrganisationId unit, FigurePeriod period) =>
-        Members.Begins(Tree.WithinAt(unit, period.Last));
+    public DateOnly? FirstKnownDay(OrganisationId unit, FigurePeriod period) =>
+        Members.FirstKnownDay(Tree.WithinAt(unit, period.Last));
 
     /// <summary>A note that the data is partial. Null unless the register began within the period.</summary>
     public Text? PartialNote(OrganisationId unit, FigurePeriod period) =>
-        Begins(unit, period) is { } day && day > period.First && day <= period.Last
+        FirstKnownDay(unit, period) is { } day && day > period.First && day <= period.Last
             ? new(
                 $"{FigureNumber.Partial.Vi}: sổ đảng viên có từ {day.Print()}",
                 $"{FigureNumber.Partial.En}: the register begins on {day.Print()}"

@@ -40,8 +40,8 @@ public sealed class SmallGroups
 
     /// <summary>Adds the sums and returns the table for publishing, with its small figures hidden.</summary>
     /// <param name="counted">rows of equal length, without sums</param>
-    /// <param name="least">the smallest figure that is shown; zero may always be shown</param>
-    public static PublishedFigures Tell(IReadOnlyList<IReadOnlyList<int>> counted, int least)
+    /// <param name="smallestShown">the smallest figure that is shown; zero may always be shown</param>
+    public static PublishedFigures Publish(IReadOnlyList<IReadOnlyList<int>> counted, int smallestShown)
     {
         if (
             counted.Count == 0
@@ -52,8 +52,8 @@ public sealed class SmallGroups
                 "All rows must be the same length, and no figure may be negative.",
                 nameof(counted)
             );
-        var table = new SmallGroups(counted, least);
-        return table.TryHideRings() ? table.ToTable(table.UnlessHidden) : table.ToTable(table.OnlyIfTotal);
+        var table = new SmallGroups(counted, smallestShown);
+        return table.TryHideRings() ? table.ToTable(table.ShowUnlessHidden) : table.ToTable(table.ShowOnlyIfTotal);
     }
 
     private bool IsSmall(int figure) => figure > 0 && figure < least;
@@ -66,7 +66,7 @@ public sealed class SmallGroups
         {
             if (!IsSmall(figures[row][column]))
                 continue;
-            var ring = new[] { Ring(row, column, 1), Ring(row, column, -1) }
+            var ring = new[] { FindCheapestRing(row, column, 1), FindCheapestRing(row, column, -1) }
                 .OfType<(int Cost, List<(int Row, int Column)> Cells)>()
                 .OrderBy(found => found.Cost)
                 .Select(found => found.Cells)
@@ -82,10 +82,10 @@ public sealed class SmallGroups
     private PublishedFigures ToTable(Func<int, int, PublishedFigure> figureAt) =>
         new([.. figures.Select((cells, row) => cells.Select((_, column) => figureAt(row, column)).ToImmutableArray())]);
 
-    private PublishedFigure UnlessHidden(int row, int column) =>
+    private PublishedFigure ShowUnlessHidden(int row, int column) =>
         hidden[row][column] ? new(null, IsSmall(figures[row][column])) : new(figures[row][column], false);
 
-    private PublishedFigure OnlyIfTotal(int row, int column)
+    private PublishedFigure ShowOnlyIfTotal(int row, int column)
     {
         if (row < rows || column < columns)
             return new(null, false);
@@ -96,7 +96,7 @@ public sealed class SmallGroups
     /// Finds the cheapest ring that lets a figure change by <paramref name="step"/> (1 or -1). Returns null if there is
     /// none.
     /// </summary>
-    private (int Cost, List<(int Row, int Column)> Cells)? Ring(int row, int column, int step)
+    private (int Cost, List<(int Row, int Column)> Cells)? FindCheapestRing(int row, int column, int step)
     {
         if (!CanChangeUnnoticed(row, column, step))
             return null;

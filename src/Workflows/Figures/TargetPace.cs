@@ -17,8 +17,8 @@ public sealed record TargetPace(long Done, long? Target, DateOnly Today)
     /// Returns the days over which the pace is measured: the year so far. Early in the year, the window extends into
     /// the previous year.
     /// </summary>
-    public static FigurePeriod Window(DateOnly today, int leastDays) =>
-        new(today.AddDays(1 - Math.Max(today.DayOfYear, leastDays)), today);
+    public static FigurePeriod Window(DateOnly today, int minDays) =>
+        new(today.AddDays(1 - Math.Max(today.DayOfYear, minDays)), today);
 
     /// <summary>The count on 31 December, if each remaining day brings as many as an average day of the window.</summary>
     public long Forecast(FigurePeriod window, long doneInWindow)

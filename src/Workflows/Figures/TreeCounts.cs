@@ -19,28 +19,28 @@ public static class TreeCounts
 
     /// <summary>The figures in which an organisation is counted below a unit.</summary>
     public static IEnumerable<string> CountedIn(
-        Organisation one,
+        Organisation organisation,
         OrganisationId unit,
         OrganisationDirectory tree,
         DateOnly day,
         IReadOnlyDictionary<OrganisationId, CellProfile> profiles
     )
     {
-        var type = tree.TypeAt(one.Id, day);
+        var type = tree.TypeAt(organisation.Id, day);
         if (OrganisationTypes.IsGrassroots(type))
             yield return Figure.Grassroots;
         if (!OrganisationTypes.IsCell(type))
         {
-            if (tree.ParentAt(one.Id, day) == unit)
+            if (tree.ParentAt(organisation.Id, day) == unit)
                 yield return Figure.Committees;
             yield break;
         }
         yield return Figure.Cells;
-        yield return Figure.Kinds + KindOf(one, tree, day);
-        if (!CellProfile.IsResidential(profiles.GetValueOrDefault(one.Id), one.Name))
+        yield return Figure.KindPrefix + KindOf(organisation, tree, day);
+        if (!CellProfile.IsResidential(profiles.GetValueOrDefault(organisation.Id), organisation.Name))
             yield break;
         yield return Figure.VillageCells;
-        if (tree.Body(one.Id, Bodies.CellCommittee, day).Length >= 2)
+        if (tree.Body(organisation.Id, Bodies.CellCommittee, day).Length >= 2)
             yield return Figure.VillageCommittees;
     }
 
@@ -65,11 +65,11 @@ public static class TreeCounts
         var cells = counts.GetValueOrDefault(Figure.Cells);
         var villageCells = counts.GetValueOrDefault(Figure.VillageCells);
         // without any village data the figure is unknown, not zero
-        FigureNumber OfVillages(string figure) =>
+        FigureNumber CountVillages(string figure) =>
             villages.Count == 0
                 ? FigureNumber.Unknown
                 : new(villages.Count(village => village.IsCountedIn(figure)), villages.Count);
-        var found = new Dictionary<string, FigureNumber>
+        var figures = new Dictionary<string, FigureNumber>
         {
             [Figure.Committees] = new(counts.GetValueOrDefault(Figure.Committees)),
             [Figure.Grassroots] = new(counts.GetValueOrDefault(Figure.Grassroots)),
@@ -79,13 +79,13 @@ public static class TreeCounts
                 hasSeats || villageCells == 0
                     ? new(counts.GetValueOrDefault(Figure.VillageCommittees), villageCells)
                     : FigureNumber.Unknown,
-            [Figure.VillageHeads] = OfVillages(Figure.VillageHeads),
-            [Figure.VillageSecretaries] = OfVillages(Figure.VillageSecretaries),
+            [Figure.VillageHeads] = CountVillages(Figure.VillageHeads),
+            [Figure.VillageSecretaries] = CountVillages(Figure.VillageSecretaries),
         };
         foreach (var (figure, count) in counts)
-            if (figure.StartsWith(Figure.Kinds, StringComparison.Ordinal))
-                found[figure] = new(count, cells);
-        return found;
+            if (figure.StartsWith(Figure.KindPrefix, StringComparison.Ordinal))
+                figures[figure] = new(count, cells);
+        return figures;
     }
 
     /// <summary>Returns a cell's kind of place: its own, or else that of the nearest organisation above that has one.</summary>
@@ -98,6 +98,6 @@ public static class TreeCounts
         )
             if (at.KindAt(day) is { Length: > 0 } kind)
                 return kind;
-        return OrganisationKinds.Unsaid;
+        return OrganisationKinds.Unspecified;
     }
 }

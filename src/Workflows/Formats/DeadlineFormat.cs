@@ -77,7 +77,7 @@ internal static class DeadlineFormat
             new("offset", ANumber, "The offset before (negative) or after the due date."),
             new("unit", Unit, "Default: working-days."),
             new("to", Texts, "The recipients: handler, head, helper or post@place."),
-            new("note", Words, "A message to include in the email."),
+            new("note", LocalizedText, "A message to include in the email."),
             new("onDay", ANumber, "The next occurrence of this day of the month after the due date."),
             new("repeat", AText, "How often the digest lists the delay again: \"5 working-days digest\".")
         );

@@ -15,7 +15,7 @@ internal static class FormFormat
         Closed([
             .. IdAndLabel,
             new("type", OneOf(Enum.GetValues<FieldType>().Select(FieldKind.IdOf)), "The field type."),
-            new("help", Words, "Help text."),
+            new("help", LocalizedText, "Help text."),
             new("required", AFlag, "The field must be filled in."),
             new("requiredWhen", ACondition, "The field must be filled in while this holds."),
             new("shownWhen", ACondition, "The field is shown only while this holds."),

@@ -4,15 +4,15 @@ namespace Procedures.Formats;
 internal static class NearestName
 {
     /// <summary>Returns null if no name is near.</summary>
-    /// <param name="strictly">only a small typing mistake counts</param>
-    public static string? To(string written, IEnumerable<string> names, bool strictly)
+    /// <param name="isStrict">only a small typing mistake counts</param>
+    public static string? Find(string written, IEnumerable<string> names, bool isStrict)
     {
         var lower = written.ToLowerInvariant();
         var near =
             from name in names
-            let allowed = strictly ? 1 + name.Length / 10 : 1 + name.Length / 3
+            let allowed = isStrict ? 1 + name.Length / 10 : 1 + name.Length / 3
             where Math.Abs(name.Length - lower.Length) <= allowed
-            let edits = Edits(lower, name.ToLowerInvariant())
+            let edits = EditDistance(lower, name.ToLowerInvariant())
             where edits <= allowed && edits < name.Length
             orderby edits
             select name;
@@ -20,7 +20,7 @@ internal static class NearestName
     }
 
     /// <summary>How many letters must be added, dropped, replaced or swapped with their neighbour.</summary>
-    private static int Edits(string from, string to)
+    private static int EditDistance(string from, string to)
     {
         var edits = new int[from.Length + 1, to.Length + 1];
         for (var i = 0; i <= from.Length; i++)

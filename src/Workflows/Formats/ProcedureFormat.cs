@@ -45,14 +45,14 @@ internal static class ProcedureFormat
 
     private static ObjectShape Connection =>
         Open([
-            Required("source", End("The outcome or branch. Default: Done."), "Where the connection begins."),
-            Required("target", End("Always In."), "The step to which it leads."),
+            Required("source", ConnectionEnd("The outcome or branch. Default: Done."), "Where the connection begins."),
+            Required("target", ConnectionEnd("Always In."), "The step to which it leads."),
             new("vertices", Anything, "Where the line bends."),
             .. Unread("sourcePort", "targetPort"),
         ]);
 
-    private static ObjectShape End(string port) =>
-        new([Required("activity", AText, "The id of a step."), new("port", AText, port)])
+    private static ObjectShape ConnectionEnd(string portDescription) =>
+        new([Required("activity", AText, "The id of a step."), new("port", AText, portDescription)])
         {
             IsOpen = true,
             HasShortForm = true,
@@ -72,7 +72,7 @@ internal static class ProcedureFormat
             new("topic", OneOf(Topic.All.Select(topic => topic.Id)), "Its group in lists and in the rollout."),
             new("situations", ListOf(ASituation), "The situations in which a user starts this procedure."),
             new("class", AClass, "A is public, B internal (the default), C restricted."),
-            new("circle", ACircle, "Who has access to a restricted (class C) case."),
+            new("circle", AnAccessPolicy, "Who has access to a restricted (class C) case."),
             new("discard", AFlag, "Whether a case can be discarded."),
             new("matter", AText, "What it decides, as the competence table names it. Default: its id."),
             new("matterAt", AText, "The path to the organisation for which the competence table is read."),
@@ -97,7 +97,7 @@ internal static class ProcedureFormat
             new("who", Assignees, "Who may open a case."),
             new("for", Texts, "The subjects to offer: types of organisations, or states or posts of members."),
             new("single", AFlag, "A subject has one open case at a time. Default: true."),
-            new("asks", Words, "The label for an applicant's name."),
+            new("asks", LocalizedText, "The label for an applicant's name."),
             new("byOrder", AFlag, "It stays disabled until an administrator records an authorisation."),
             new("every", Every, "A subject has one case in each period."),
             new("daily", Daily, "A daily job opens cases for members."),
@@ -141,15 +141,15 @@ internal static class ProcedureFormat
     private static ObjectShape ASituation =>
         Closed([
             .. IdAndLabel,
-            new("follows", Words, "What happens next."),
-            new("needs", Words, "What the user needs before starting."),
+            new("follows", LocalizedText, "What happens next."),
+            new("needs", LocalizedText, "What the user needs before starting."),
             new("words", AText, "Search keywords."),
             new("icon", AText, "The name of an icon."),
             new("order", ANumber, "Lower numbers come first."),
             new("data", Anything, "Prefilled values for the first form."),
         ]);
 
-    private static ObjectShape ACircle =>
+    private static ObjectShape AnAccessPolicy =>
         Closed(
             new("never", Texts, "Paths to people who are always denied access."),
             new("knows", MapOf(Texts), "By step: paths to people who have access during that step."),
@@ -180,7 +180,7 @@ internal static class ProcedureFormat
 
     private static ObjectShape APaper =>
         Closed([
-            .. OfPaper,
+            .. PaperProperties,
             new("of", Texts, "The steps and interrupts from which it is printed."),
             new("outcomes", Texts, "It is printed only for these outcomes."),
             new("needs", AText, "It is printed only if this field of its step has a value."),
@@ -198,7 +198,7 @@ internal static class ProcedureFormat
         Closed([
             .. IdAndLabel,
             Required("command", OneOf("withdraw", "move", "event"), "What happens to the case."),
-            new("consequence", Words, "What happens next."),
+            new("consequence", LocalizedText, "What happens next."),
             new("who", Assignees, "Who may raise it."),
             new("at", Texts, "It applies only while the case waits at one of these steps."),
             new("after", AText, "It applies only after this step."),

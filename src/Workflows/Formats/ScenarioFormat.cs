@@ -52,9 +52,9 @@ internal static class ScenarioFormat
         let shape = kind.ShortFormKey == "counts" ? Closed([.. PropertiesOf<CampaignCounts>()]) : Anything
         select new Property(kind.ShortFormKey!, shape, $"The shorthand for a step of type “{kind.Name.En}”.");
 
-    private static IEnumerable<Property> PropertiesOf<T>() => TypeShapes.PropertiesOf(typeof(T), Overridden);
+    private static IEnumerable<Property> PropertiesOf<T>() => TypeShapes.PropertiesOf(typeof(T), FindShapeOverride);
 
-    private static Shape? Overridden(Type owner, JsonPropertyInfo property) =>
+    private static Shape? FindShapeOverride(Type owner, JsonPropertyInfo property) =>
         (owner.Name, property.Name) switch
         {
             (nameof(ScenarioCase), "steps") => new ListShape(Step),

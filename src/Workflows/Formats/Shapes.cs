@@ -23,7 +23,7 @@ internal static class Shapes
     ];
 
     /// <summary>A text in both languages, or in Vietnamese alone.</summary>
-    public static readonly Shape Words = new NamedShape("words", () => TextOr(Label));
+    public static readonly Shape LocalizedText = new NamedShape("words", () => TextOr(Label));
 
     public static Property Required(string name, Shape shape, string description) =>
         new(name, shape, description) { IsRequired = true };

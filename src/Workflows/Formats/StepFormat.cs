@@ -30,7 +30,7 @@ internal static class StepFormat
     public static ValueShape ClassLetter => OneOf("A", "B", "C");
 
     public static ObjectShape AMail =>
-        Closed(new("subject", Words, "With merge fields: {case.number}."), new("text", Words, "With merge fields."));
+        Closed(new("subject", LocalizedText, "With merge fields: {case.number}."), new("text", LocalizedText, "With merge fields."));
 
     public static ListShape Sequels =>
         ListOf(
@@ -44,7 +44,7 @@ internal static class StepFormat
         );
 
     /// <summary>What an issued document and a printed paper share.</summary>
-    public static ImmutableArray<Property> OfPaper =>
+    public static ImmutableArray<Property> PaperProperties =>
         [
             new("code", AText, "The form number."),
             .. Label,
@@ -79,10 +79,10 @@ internal static class StepFormat
         field ??= new NamedShape("outcome", () =>
             TextOr([
                 .. IdAndLabel,
-                new("consequence", Words, "What happens next."),
+                new("consequence", LocalizedText, "What happens next."),
                 new("commentRequired", AFlag, "The user must write a comment."),
                 new("when", ACondition, "It is offered only while this holds."),
-                new("otherwise", Words, "The message when it is chosen although its condition does not hold."),
+                new("otherwise", LocalizedText, "The message when it is chosen although its condition does not hold."),
                 new("final", AFlag, "The page asks for confirmation."),
                 new("returnsTo", Texts, "The case goes back to one of these steps."),
                 new("supplement", AFlag, "Something is requested, and the case comes straight back."),
@@ -93,7 +93,7 @@ internal static class StepFormat
                 new("movesTo", AText, "The field with the organisation to which the case moves."),
                 new("suspendsUntil", ATerm, "The case is suspended until this date."),
                 new("class", ClassLetter, "The class of the step with this outcome."),
-                new("neutral", Words, "What people without access see in place of its label."),
+                new("neutral", LocalizedText, "What people without access see in place of its label."),
                 new("byItself", ATerm, "The step ends automatically with this outcome on this date."),
                 new("opens", Sequels, "Opens cases of other procedures."),
                 new("joins", AText, "The field that names the case to merge this one into."),
@@ -107,16 +107,16 @@ internal static class StepFormat
         field ??= new NamedShape("metadata", () =>
             Open([
                 new("displayText", AText, "The step's name on screen, in Vietnamese."),
-                new("phase", Words, "A phase of the diagram begins here."),
+                new("phase", LocalizedText, "A phase of the diagram begins here."),
                 new("mainWay", AText, "The port that the main path follows."),
-                new("ports", MapOf(Words), "The labels of branches and cases."),
+                new("ports", MapOf(LocalizedText), "The labels of branches and cases."),
                 .. Unread("designer", "comments", "original", "description", "showDescription"),
             ])
         );
 
     private static Variant VariantOf(StepKind kind)
     {
-        var inputs = kind.Inputs.Concat(Inherited(kind)).DistinctBy(input => input.Property);
+        var inputs = kind.Inputs.Concat(InheritedInputs(kind)).DistinctBy(input => input.Property);
         Property[] english = [new("displayText", AText, "The step's name on screen.")];
         if (kind.IsHuman)
             english = [.. english, new("instructions", AText, "The instructions.")];
@@ -142,9 +142,9 @@ internal static class StepFormat
     }
 
     /// <summary>Every human step reads these inputs, even where the designer does not offer them.</summary>
-    private static IEnumerable<StepInput> Inherited(StepKind kind)
+    private static IEnumerable<StepInput> InheritedInputs(StepKind kind)
     {
-        var hidden = kind.TypeName == ConsultationKind.Kind.TypeName ? ConsultationKind.OfAnswer : [];
+        var hidden = kind.TypeName == ConsultationKind.Kind.TypeName ? ConsultationKind.AnswerProperties : [];
         return kind.IsHuman
             ? StepKind.HumanInputs.Append(StepKind.OutcomesInput).Where(input => !hidden.Contains(input.Property))
             : [];
@@ -170,8 +170,8 @@ internal static class StepFormat
             or InputEditor.Step
             or InputEditor.Path
             or InputEditor.Procedure => TextOf(input),
-            InputEditor.LongText or InputEditor.Words => Words,
-            InputEditor.Json => input.Property == "values" ? TermsByName : Words,
+            InputEditor.LongText or InputEditor.Words => LocalizedText,
+            InputEditor.Json => input.Property == "values" ? TermsByName : LocalizedText,
             InputEditor.YesNo => AFlag,
             InputEditor.Number => ANumber,
             InputEditor.Place => APlace,
@@ -226,7 +226,7 @@ internal static class StepFormat
 
     private static ObjectShape Document =>
         Closed([
-            .. OfPaper,
+            .. PaperProperties,
             new("rows", AText, "A repeating group in the step. One paper is issued for each row."),
             new("wording", Wording, "The wording of the paper, instead of a template."),
         ]);

@@ -115,7 +115,7 @@ internal static class TermFormat
     private static Property With => new("with", TermsByName, "More columns, computed for each row.");
 
     private static ObjectShape Alternative =>
-        Exact([new("when", ACondition, "Default: always."), Required("is", ATerm, "The value.")]);
+        CaseSensitive([new("when", ACondition, "Default: always."), Required("is", ATerm, "The value.")]);
 
     private static NamedShape Compared =>
         new("compared", () =>
@@ -129,7 +129,7 @@ internal static class TermFormat
         new([.. others, .. Computations]) { PlainTypes = ["string", "number", "boolean"] };
 
     private static Variant Operator(string name, Shape operand, string description, params Property[] options) =>
-        new(name, Exact([new(name, operand, description), .. options]), description);
+        new(name, CaseSensitive([new(name, operand, description), .. options]), description);
 
-    private static ObjectShape Exact(ImmutableArray<Property> properties) => new(properties) { IsCaseSensitive = true };
+    private static ObjectShape CaseSensitive(ImmutableArray<Property> properties) => new(properties) { IsCaseSensitive = true };
 }

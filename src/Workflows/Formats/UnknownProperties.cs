@@ -10,7 +10,7 @@ public static class UnknownProperties
     /// <summary>
     /// If one of these is misspelt, more people can read a case than the author of the workflow intended.
     /// </summary>
-    private static readonly string[] OfSecrecy = ["private", "class", "circle", "never"];
+    private static readonly string[] ConfidentialityProperties = ["private", "class", "circle", "never"];
 
     public static ImmutableArray<DefinitionProblem> List(WorkflowDocument procedure)
     {
@@ -70,13 +70,13 @@ public static class UnknownProperties
         foreach (var (source, shape) in format.ObjectsIn(file))
         foreach (var (name, value) in source.Properties.Where(property => IsUnknown(property.Name, shape)))
         {
-            var suggestion = NearestName.To(name, Candidates(source, shape), strictly: shape.IsOpen);
+            var suggestion = NearestName.Find(name, Candidates(source, shape), isStrict: shape.IsOpen);
             var wouldDisclose =
-                suggestion is not null && OfSecrecy.Contains(suggestion) && source[suggestion].IsNothing;
+                suggestion is not null && ConfidentialityProperties.Contains(suggestion) && source[suggestion].IsNothing;
             if (suggestion is not null || !shape.IsOpen)
                 yield return new(
                     value.Path,
-                    Sentence(name, suggestion),
+                    UnknownPropertyMessage(name, suggestion),
                     wouldDisclose ? Severity.Error : Severity.Warning
                 );
         }
@@ -88,11 +88,11 @@ public static class UnknownProperties
     /// <summary>A name is rarely a misspelling of a property that the object already has. In an open object it never counts as one.</summary>
     private static IEnumerable<string> Candidates(Source source, ObjectShape shape)
     {
-        var isPresent = shape.Properties.Select(property => property.Name).ToLookup(name => !source[name].IsNothing);
-        return shape.IsOpen ? isPresent[false] : isPresent[false].Concat(isPresent[true]);
+        var namesByPresence = shape.Properties.Select(property => property.Name).ToLookup(name => !source[name].IsNothing);
+        return shape.IsOpen ? namesByPresence[false] : namesByPresence[false].Concat(namesByPresence[true]);
     }
 
-    private static Text Sentence(string name, string? suggestion) =>
+    private static Text UnknownPropertyMessage(string name, string? suggestion) =>
         suggestion is null
             ? new($"Không có thuộc tính “{name}” ở chỗ này của tệp.", $"Unknown property “{name}”.")
             : new(

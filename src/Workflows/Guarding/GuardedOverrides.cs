@@ -19,9 +19,9 @@ public sealed class GuardedOverrides(
 )
 {
     /// <summary>The rule value below which a count of restricted cases is not shown.</summary>
-    public const string SmallGroup = "stats.small-group";
+    public const string SmallGroupRule = "stats.small-group";
 
-    public bool CanWiden(OverrideEntry entry) =>
+    public bool CanWidenAccess(OverrideEntry entry) =>
         entry.Kind switch
         {
             RuleOverride.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key) || WidensRecords(entry.Key),
@@ -36,7 +36,7 @@ public sealed class GuardedOverrides(
         };
 
     private bool LimitsAccess(string rule) =>
-        rule is SmallGroup or Involvement.HeadAccessRule
+        rule is SmallGroupRule or Involvement.HeadAccessRule
         || workflows.Any(definition => definition.Circle?.AfterClose == rule);
 
     /// <summary>The rule changes a restricted kind of record, restricts an existing one, reads one, or lets sanctions end a record.</summary>
@@ -47,16 +47,16 @@ public sealed class GuardedOverrides(
             .Rules.All.Where(value => value.Id == rule)
             .Any(value =>
                 value.Content is RecordRule { EndedBy: RecordKinds.Sanction }
-                || GuardedRecords.AreIn(value.Content.References, after.Rules)
+                || GuardedRecords.AreReferencedBy(value.Content.References, after.Rules)
             );
 
     private static bool IsRestrictedKind(string rule, OverrideContext context) =>
-        context.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleOf(kind) == rule);
+        context.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleIdOf(kind) == rule);
 
     private bool RuleReadsSecret(string rule)
     {
         var secrets = SecretsOf(workflows);
-        return after.Rules.All.Any(value => value.Id == rule && secrets.AreIn(value.Content.References));
+        return after.Rules.All.Any(value => value.Id == rule && secrets.AppearIn(value.Content.References));
     }
 
     private static bool RoutesSecretsByCompetence(Definition definition) =>
@@ -69,18 +69,18 @@ public sealed class GuardedOverrides(
     private bool TemplatePrintsSecret(OverrideEntry entry)
     {
         var texts = TemplateTexts.On(after.Shipped, after.Layer, entry.From);
-        Definition[] users = [.. TemplateKind.UsesOf(entry.Key, texts, workflows).Select(use => use.Definition)];
+        Definition[] workflowsUsingTemplate = [.. TemplateKind.UsesOf(entry.Key, texts, workflows).Select(use => use.Definition)];
         // a template that no workflow uses yet may later be used by any workflow
-        var secrets = SecretsOf(users.Length > 0 ? users : workflows);
+        var secrets = SecretsOf(workflowsUsingTemplate.Length > 0 ? workflowsUsingTemplate : workflows);
         var textsBefore = TemplateTexts.On(before.Shipped, before.Layer, entry.From);
-        var newMarks = Marks(texts[entry.Key]).Except(Marks(textsBefore[entry.Key]));
-        return users.Any(definition => definition.Class.IsNeedToKnow()) || newMarks.Any(secrets.AreIn);
+        var newMergeFields = MergeFieldsOf(texts[entry.Key]).Except(MergeFieldsOf(textsBefore[entry.Key]));
+        return workflowsUsingTemplate.Any(definition => definition.Class.IsNeedToKnow()) || newMergeFields.Any(secrets.AppearIn);
     }
 
     /// <summary>The text between the braces of a template.</summary>
-    private static IEnumerable<string> Marks(string? template) =>
+    private static IEnumerable<string> MergeFieldsOf(string? template) =>
         (template ?? "").Split("{{").Skip(1).Select(rest => rest.Split("}}")[0]);
 
-    private static SecretNames SecretsOf(IEnumerable<Definition> users) =>
-        new([.. users.Where(definition => !definition.Class.IsNeedToKnow())]);
+    private static SecretNames SecretsOf(IEnumerable<Definition> definitions) =>
+        new([.. definitions.Where(definition => !definition.Class.IsNeedToKnow())]);
 }

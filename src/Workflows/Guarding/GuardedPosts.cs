@@ -29,10 +29,10 @@ public sealed class GuardedPosts
         [
             .. always,
             .. roles.All.Where(roles.IsInspection),
-            .. workflows.SelectMany(Handlers).SelectMany(RolesOf),
+            .. workflows.SelectMany(AssigneesOfRestrictedWork).SelectMany(RolesOf),
         ];
-        guarded.UnionWith([.. guarded.Select(roles.Above)]);
-        guarded.UnionWith([.. guarded.SelectMany(role => roles.ChainOf(role))]);
+        guarded.UnionWith([.. guarded.Select(roles.MatchingPostAbove)]);
+        guarded.UnionWith([.. guarded.SelectMany(role => roles.StandInChainOf(role))]);
     }
 
     /// <summary>Also includes the posts that read restricted kinds of records.</summary>
@@ -43,15 +43,15 @@ public sealed class GuardedPosts
         );
 
     /// <summary>Checks whether the post can be the second person who approves a guarded action.</summary>
-    public static bool Approves(string role) => role is Roles.InspectionHead or Roles.CommitteeSecretary;
+    public static bool CanApprove(string role) => role is Roles.InspectionHead or Roles.CommitteeSecretary;
 
     public bool Contains(string role) => guarded.Contains(role);
 
     /// <summary>Whether the post reads restricted cases without having work in them.</summary>
-    public bool Oversees(string role) => Approves(role) || roles.IsInspection(role);
+    public bool Oversees(string role) => CanApprove(role) || roles.IsInspection(role);
 
     /// <summary>The guarded posts that are new after a change, or that last longer.</summary>
-    public IEnumerable<Position> Gained(OrganisationDirectory before, OrganisationDirectory after, DateOnly today)
+    public IEnumerable<Position> FindGainedPosts(OrganisationDirectory before, OrganisationDirectory after, DateOnly today)
     {
         var lastDays = before.AllPosts.ToDictionary(post => post.Id, LastDay);
         return after
@@ -68,11 +68,11 @@ public sealed class GuardedPosts
         guarded.SetEquals(other.guarded)
         && guarded.All(role =>
             roles.IsInspection(role) == other.roles.IsInspection(role)
-            && roles.Above(role) == other.roles.Above(role)
-            && roles.ChainOf(role).SequenceEqual(other.roles.ChainOf(role))
+            && roles.MatchingPostAbove(role) == other.roles.MatchingPostAbove(role)
+            && roles.StandInChainOf(role).SequenceEqual(other.roles.StandInChainOf(role))
         );
 
-    private static IEnumerable<Who> Handlers(Definition definition)
+    private static IEnumerable<Who> AssigneesOfRestrictedWork(Definition definition)
     {
         var steps = definition.HumanSteps;
         if (!definition.Class.IsNeedToKnow())

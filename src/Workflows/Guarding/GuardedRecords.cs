@@ -16,7 +16,7 @@ public static class GuardedRecords
         var mentions = new WorkflowGraph(document, new CheckFacts(rules)).Mentions;
         // the text search also covers properties that no check inspects
         var json = document.Json.ToJsonString();
-        return AreIn(mentions.SelectMany(mention => mention.References), rules)
+        return AreReferencedBy(mentions.SelectMany(mention => mention.References), rules)
             || rules
                 .RestrictedKinds()
                 .Any(kind =>
@@ -25,7 +25,7 @@ public static class GuardedRecords
                 );
     }
 
-    internal static bool AreIn(IEnumerable<Reference> references, RuleBook rules)
+    internal static bool AreReferencedBy(IEnumerable<Reference> references, RuleBook rules)
     {
         var restricted = rules.RestrictedKinds().ToHashSet();
         return references.Any(reference =>

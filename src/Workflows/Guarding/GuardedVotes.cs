@@ -10,10 +10,10 @@ namespace Procedures.Guarding;
 /// <summary>Finds the changes of rules and workflows that alter who votes, how many votes are needed, or who is competent.</summary>
 public static class GuardedVotes
 {
-    private const string BaseRules = "vote.base.";
+    private const string BaseRulePrefix = "vote.base.";
 
     /// <summary>The properties of a step that decide how its votes are counted.</summary>
-    private static readonly string[] Counting = ["body", "threshold", "quorum", "minimum", "base"];
+    private static readonly string[] CountingProperties = ["body", "threshold", "quorum", "minimum", "base"];
 
     /// <summary>Whether the members of a cell vote or elect at a step.</summary>
     public static bool IsVoteOfCell(Node? step) => step is Election or HumanStep { Voters.IsCell: true };
@@ -43,7 +43,7 @@ public static class GuardedVotes
             .ToDefinition()
             .Nodes.Values.Where(step => step is Election or HumanStep { Voters: not null });
         return votes.Any(vote =>
-            Counting.Any(name => !JsonNode.DeepEquals(StepOf(before, vote.Id)?[name], StepOf(after, vote.Id)?[name]))
+            CountingProperties.Any(name => !JsonNode.DeepEquals(StepOf(before, vote.Id)?[name], StepOf(after, vote.Id)?[name]))
         );
     }
 
@@ -51,13 +51,13 @@ public static class GuardedVotes
         (document.Json["root"]?["activities"] as JsonArray)?.FirstOrDefault(step => step?["id"]?.ToString() == id);
 
     private static string? CompetenceOf(OverrideEntry entry, OverrideContext rules) =>
-        rules.Find(OverrideKinds.Find(entry.Kind)!, entry.Key)?.Shown(entry.From).Content.GetRawText();
+        rules.Find(OverrideKinds.Find(entry.Kind)!, entry.Key)?.PeriodToShow(entry.From).Content.GetRawText();
 
     private static bool CountsDifferently(RuleValue old, RuleValue changed) =>
         old.Content switch
         {
             ThresholdRule threshold => threshold != changed.Content,
-            ListRule list when old.Id.StartsWith(BaseRules, StringComparison.Ordinal) => !list.Items.SequenceEqual(
+            ListRule list when old.Id.StartsWith(BaseRulePrefix, StringComparison.Ordinal) => !list.Items.SequenceEqual(
                 changed.Items
             ),
             _ => false,

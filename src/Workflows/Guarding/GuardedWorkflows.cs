@@ -10,14 +10,14 @@ namespace Procedures.Guarding;
 /// </summary>
 public static class GuardedWorkflows
 {
-    private const string GivesPost = "post-given";
+    private const string PostGivenEffect = "post-given";
 
     /// <summary>These properties of a step cannot change who reads it.</summary>
-    private static readonly string[] Harmless = ["id", "nodeId", "name", "version", "metadata", "customProperties"];
+    private static readonly string[] HarmlessProperties = ["id", "nodeId", "name", "version", "metadata", "customProperties"];
 
     /// <param name="published">every version of the procedure that was ever published; its cases keep their secrets</param>
     /// <param name="before">the version in force; null for a new procedure</param>
-    public static bool CanWiden(
+    public static bool CanChangeAccess(
         IReadOnlyCollection<Definition> published,
         WorkflowDocument? before,
         WorkflowDocument after
@@ -27,11 +27,11 @@ public static class GuardedWorkflows
         if (published.Append(next).Any(version => version.Class.IsNeedToKnow()))
             return true;
         if (before is null)
-            return new Outline(after, published).Parts().Count > 0;
+            return new Outline(after, published).CollectParts().Count > 0;
 
         Definition[] versions = [.. published, next];
-        var oldParts = new Outline(before, versions).Parts();
-        var newParts = new Outline(after, versions).Parts();
+        var oldParts = new Outline(before, versions).CollectParts();
+        var newParts = new Outline(after, versions).CollectParts();
         return oldParts.Count != newParts.Count
             || oldParts.Any(part => !JsonNode.DeepEquals(part.Value, newParts.GetValueOrDefault(part.Key)))
             || ChangesPrivacy(before.ToDefinition(), next, published);
@@ -59,7 +59,7 @@ public static class GuardedWorkflows
     {
         private readonly Definition definition = document.ToDefinition();
         private readonly SecretNames secrets = new(versions);
-        private readonly bool givesPosts = Strings(document.Json).Contains(GivesPost);
+        private readonly bool givesPosts = AllStringsIn(document.Json).Contains(PostGivenEffect);
         private readonly Dictionary<string, JsonNode> parts = [];
 
         private readonly ILookup<string, HumanStep> secretSteps = versions
@@ -68,7 +68,7 @@ public static class GuardedWorkflows
             .Where(SecretNames.HoldsSecret)
             .ToLookup(step => step.Id);
 
-        public Dictionary<string, JsonNode> Parts()
+        public Dictionary<string, JsonNode> CollectParts()
         {
             AddProcedureProperties();
             var activities = document.Json["root"]?["activities"] as JsonArray ?? [];
@@ -90,8 +90,8 @@ public static class GuardedWorkflows
         private void AddNode(JsonObject activity)
         {
             var id = activity["id"]?.ToString() ?? "";
-            var isGuarded = givesPosts || secretSteps.Contains(id) || NamesHandlerOfSecret(id);
-            foreach (var (name, value) in activity.Where(property => !Harmless.Contains(property.Key)))
+            var isGuarded = givesPosts || secretSteps.Contains(id) || ChoosesAssigneeOfSecretStep(id);
+            foreach (var (name, value) in activity.Where(property => !HarmlessProperties.Contains(property.Key)))
                 if (NamesSecret(value) || (isGuarded && name != "deadline"))
                     Add($"{id}.{name}", value);
             // a reminder tells its recipients that the secret step is open
@@ -107,13 +107,13 @@ public static class GuardedWorkflows
                     Add(line.ToString(), true);
         }
 
-        private bool NamesHandlerOfSecret(string id) =>
+        private bool ChoosesAssigneeOfSecretStep(string id) =>
             secretSteps
                 .SelectMany(steps => steps)
                 .SelectMany(step => step.Who)
                 .Any(who => (who.Person ?? who.Of)?.StartsWith($"{id}.", StringComparison.Ordinal) == true);
 
-        private bool NamesSecret(JsonNode? value) => Strings(value).Any(secrets.AreIn);
+        private bool NamesSecret(JsonNode? value) => AllStringsIn(value).Any(secrets.AppearIn);
 
         private void Add(string name, JsonNode? value)
         {
@@ -121,11 +121,11 @@ public static class GuardedWorkflows
                 parts[name] = value;
         }
 
-        private static IEnumerable<string> Strings(JsonNode? node) =>
+        private static IEnumerable<string> AllStringsIn(JsonNode? node) =>
             node switch
             {
-                JsonObject properties => properties.SelectMany(property => Strings(property.Value)),
-                JsonArray items => items.SelectMany(Strings),
+                JsonObject properties => properties.SelectMany(property => AllStringsIn(property.Value)),
+                JsonArray items => items.SelectMany(AllStringsIn),
                 null => [],
                 _ => [node.ToString()],
             };

@@ -6,7 +6,7 @@ namespace Procedures.Guarding;
 /// <summary>Decides what may go to another system. A value is not sent unless this class allows it.</summary>
 public static class OutgoingContent
 {
-    private static readonly ImmutableHashSet<string> OpenPaths =
+    private static readonly ImmutableHashSet<string> SendablePaths =
     [
         "today",
         "case.number",
@@ -51,7 +51,7 @@ public static class OutgoingContent
     /// <summary>Checks whether the value is of a kind that can be sent. Computed values are not, because they may depend on anything.</summary>
     internal static bool IsSendable(Definition definition, string path)
     {
-        if (OpenPaths.Contains(path) || PaperAt(path) is not null)
+        if (SendablePaths.Contains(path) || PaperAt(path) is not null)
             return true;
         if (StepAt(definition, path) is not { } step || SystemPaths.All.Any(known => known.Path == path))
             return false;
@@ -74,15 +74,15 @@ public static class OutgoingContent
         var inside = step.Fields;
         foreach (var name in path.Split('.').Skip(1))
         {
-            if (Checks.NamedField.Inside(inside, [name]) is not { } found)
+            if (Checks.NamedField.FindIn(inside, [name]) is not { } found)
                 return along;
             along.Add(found);
             inside = found.Fields;
         }
-        return along.Count == 0 ? [] : [.. along, .. inside.SelectMany(WithInner)];
+        return along.Count == 0 ? [] : [.. along, .. inside.SelectMany(WithNestedFields)];
     }
 
-    private static IEnumerable<Field> WithInner(Field field) => field.Fields.SelectMany(WithInner).Prepend(field);
+    private static IEnumerable<Field> WithNestedFields(Field field) => field.Fields.SelectMany(WithNestedFields).Prepend(field);
 
     /// <summary>
     /// Whether a secret step, outcome or condition leads here with no ordinary human step in between.
@@ -101,5 +101,5 @@ public static class OutgoingContent
 
     private static bool ReadsSecret(Definition definition, Node node) =>
         node is not ISendingStep
-        && new SecretNames([definition]).AreIn(node.AllUses.OfType<ReferenceUse>().SelectMany(use => use.References));
+        && new SecretNames([definition]).AppearIn(node.AllUses.OfType<ReferenceUse>().SelectMany(use => use.References));
 }

@@ -11,8 +11,8 @@ namespace Procedures.Guarding;
 /// </summary>
 public static class SanctionWords
 {
-    internal const string Disciplined = "organisation.disciplined";
-    private const string Terms = "terms.";
+    internal const string DisciplinedPath = "organisation.disciplined";
+    private const string TermsPrefix = "terms.";
 
     /// <summary>Why a grade is not available, worded to follow "vì".</summary>
     public static readonly Text NeutralReason = new(
@@ -38,10 +38,10 @@ public static class SanctionWords
         DateOnly today
     ) =>
         reader == @case.Subject.Person
-        || SanctionRights.Compute(@case.Organisation, reader, directory, today) != SanctionVisibility.Nothing;
+        || SanctionRights.GetVisibility(@case.Organisation, reader, directory, today) != SanctionVisibility.Nothing;
 
     /// <summary>A field that is asked only because of a sanction gets a neutral label. Other fields stay as they are.</summary>
-    public static Field Neutral(Field field, Definition definition) =>
+    public static Field WithNeutralLabel(Field field, Definition definition) =>
         DependsOnSanction(field.ShownWhen, definition) ? field with { Label = NeutralLabel, Help = null } : field;
 
     internal static bool DependsOnSanction(Condition? condition, Definition definition) =>
@@ -56,11 +56,11 @@ public static class SanctionWords
         foreach (var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name))
         {
             if (
-                path is Disciplined or MemberPaths.Barred
+                path is DisciplinedPath or MemberPaths.Barred
                 || path.StartsWith($"records.{RecordKinds.Sanction}", StringComparison.Ordinal)
             )
                 return true;
-            if (!path.StartsWith(Terms, StringComparison.Ordinal))
+            if (!path.StartsWith(TermsPrefix, StringComparison.Ordinal))
                 continue;
             var name = path.Split('.')[1];
             if (

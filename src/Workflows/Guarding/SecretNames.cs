@@ -11,7 +11,7 @@ namespace Procedures.Guarding;
 /// </summary>
 internal sealed partial class SecretNames
 {
-    private readonly HashSet<string> names = [RecordKinds.Sanction, SanctionWords.Disciplined.Split('.')[^1]];
+    private readonly HashSet<string> names = [RecordKinds.Sanction, SanctionWords.DisciplinedPath.Split('.')[^1]];
 
     public SecretNames(IReadOnlyCollection<Definition> versions)
     {
@@ -25,7 +25,7 @@ internal sealed partial class SecretNames
         {
             known = names.Count;
             foreach (var (name, term) in terms)
-                if (AreIn(term.References))
+                if (AppearIn(term.References))
                     names.Add(name);
         } while (names.Count > known);
     }
@@ -33,13 +33,13 @@ internal sealed partial class SecretNames
     public static bool HoldsSecret(HumanStep step) =>
         step.Class.IsNeedToKnow() || step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
 
-    public bool AreIn(string text) =>
+    public bool AppearIn(string text) =>
         text.Contains(MemberPaths.Barred, StringComparison.Ordinal)
-        || Word().Matches(text).Any(word => names.Contains(word.Value));
+        || WordPattern().Matches(text).Any(word => names.Contains(word.Value));
 
-    public bool AreIn(IEnumerable<Reference> references) =>
-        references.Any(reference => !reference.IsRule && AreIn(reference.Name));
+    public bool AppearIn(IEnumerable<Reference> references) =>
+        references.Any(reference => !reference.IsRule && AppearIn(reference.Name));
 
     [GeneratedRegex(@"[\w-]+")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

@@ -11,7 +11,7 @@ public static class VoterChanges
 {
     /// <summary>Returns the cells whose meeting on that day counts the member differently.</summary>
     /// <param name="before">null: the register does not know the member on that day</param>
-    public static IEnumerable<OrganisationId> InCells(MemberRecord? before, MemberRecord? after, DateOnly on)
+    public static IEnumerable<OrganisationId> FindAffectedCells(MemberRecord? before, MemberRecord? after, DateOnly on)
     {
         if (before == after)
             return [];
@@ -19,7 +19,7 @@ public static class VoterChanges
         return records
             .Select(record => record.Cell)
             .Distinct()
-            .Where(cell => Differ(records[0].Id, CountIn(cell, before), CountIn(cell, after)));
+            .Where(cell => IsCountedDifferently(records[0].Id, CountIn(cell, before), CountIn(cell, after)));
 
         Count CountIn(OrganisationId cell, MemberRecord? record) =>
             (rule, attendance) =>
@@ -27,16 +27,16 @@ public static class VoterChanges
     }
 
     /// <summary>Whether the body counts the holder of the seat differently.</summary>
-    public static bool InCommittee(BodyMember seat, MemberRecord? before, MemberRecord? after)
+    public static bool AffectsCommittee(BodyMember seat, MemberRecord? before, MemberRecord? after)
     {
-        return before != after && Differ(seat.Person, CountWith(before), CountWith(after));
+        return before != after && IsCountedDifferently(seat.Person, CountWith(before), CountWith(after));
 
         Count CountWith(MemberRecord? record) =>
             (rule, attendance) =>
                 VoteBase.ForCommittee(rule, [RollMember.From(seat).WithMarksOf(record)], attendance, concerned: null);
     }
 
-    private static bool Differ(PersonId member, Count before, Count after)
+    private static bool IsCountedDifferently(PersonId member, Count before, Count after)
     {
         Attendance[] absentAndPresent = [Attendance.Unknown, Attendance.From([member])];
         return WhoCounts.Elementary.Any(rule =>

@@ -14,14 +14,14 @@ public sealed class MailKind : OverrideKind
     public const string Kind = "mail";
 
     /// <summary>The suffix of the id of the field that holds a text's English version.</summary>
-    public const string English = "En";
+    public const string EnglishSuffix = "En";
     private const int MaxLength = 1000;
 
     public override string Id => Kind;
     public override Text Name => new("Thư của hệ thống", "System emails");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files) =>
         files.Mails.Values.ToDictionary(
             mail => mail.Id,
             mail =>
@@ -29,16 +29,16 @@ public sealed class MailKind : OverrideKind
                     new ContentPeriod(
                         null,
                         null,
-                        Content(mail.Texts.ToDictionary(text => text.Id, text => text.Says), mail.Name)
+                        BuildContent(mail.Texts.ToDictionary(text => text.Id, text => text.Says), mail.Name)
                     )
                 )
         );
 
     public override Text NameOf(string key, JsonElement content) =>
-        MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
+        MailTemplate.ReadText(content) is { Vi.Length: > 0 } name ? name : new(key);
 
     /// <summary>Returns all texts of the email, with the merge fields written as words.</summary>
-    public override Text Words(string key, JsonElement content, OverrideContext context)
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context)
     {
         if (!context.Shipped.Mails.TryGetValue(key, out var mail))
             return new(key);
@@ -49,7 +49,7 @@ public sealed class MailKind : OverrideKind
         );
     }
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
+    public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context) =>
         !context.Shipped.Mails.TryGetValue(key, out var mail)
             ? []
             :
@@ -63,7 +63,7 @@ public sealed class MailKind : OverrideKind
                             Help = FieldsHint(mail, text),
                         },
                         new Field(
-                            text.Id + English,
+                            text.Id + EnglishSuffix,
                             FieldType.LongText,
                             new($"{text.Label.Vi} (tiếng Anh)", $"{text.Label.En} (English)")
                         ),
@@ -71,19 +71,19 @@ public sealed class MailKind : OverrideKind
                 ),
             ];
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
+    public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context)
     {
         var filled = new JsonObject();
         foreach (var text in context.Shipped.Mails[key].Texts)
         {
-            var wording = WordingOf(now, text);
+            var wording = WordingOf(currentContent, text);
             filled[text.Id] = wording.Vi;
-            filled[text.Id + English] = wording.English;
+            filled[text.Id + EnglishSuffix] = wording.English;
         }
         return filled;
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
     {
         var mail = context.Shipped.Mails[key];
         var errors = ImmutableArray.CreateBuilder<FieldError>();
@@ -92,19 +92,19 @@ public sealed class MailKind : OverrideKind
         {
             var wording = new Text(
                 Value.GetValue(typed, text.Id).Print().CollapseWhitespace(),
-                Value.GetValue(typed, text.Id + English).Print().CollapseWhitespace().NullIfEmpty()
+                Value.GetValue(typed, text.Id + EnglishSuffix).Print().CollapseWhitespace().NullIfEmpty()
             );
             if (Fault(mail, text, wording.Vi) is { } fault)
                 errors.Add(new(text.Id, fault));
             if (wording.English is { } other && Fault(mail, text, other) is { } englishFault)
-                errors.Add(new(text.Id + English, englishFault));
+                errors.Add(new(text.Id + EnglishSuffix, englishFault));
             if (wording.Vi != text.Says.Vi || wording.English is not null && wording.English != text.Says.English)
                 changed[text.Id] = wording.English == text.Says.English ? new(wording.Vi) : wording;
         }
-        return errors.Count > 0 ? new(null, errors.ToImmutable()) : new(Content(changed, mail.Name), []);
+        return errors.Count > 0 ? new(null, errors.ToImmutable()) : new(BuildContent(changed, mail.Name), []);
     }
 
-    public override Text? Fault(string key, JsonElement content, OverrideContext context)
+    public override Text? FindContentError(string key, JsonElement content, OverrideContext context)
     {
         if (!context.Shipped.Mails.TryGetValue(key, out var mail))
             return new($"Không có thư “{key}”.", $"There is no email “{key}”.");
@@ -115,7 +115,7 @@ public sealed class MailKind : OverrideKind
                     $"Thư “{mail.Name.Vi}” không có câu “{entry.Name}”.",
                     $"The email “{mail.Name.En}” has no text “{entry.Name}”."
                 );
-            var wording = MailTemplate.Words(entry.Value);
+            var wording = MailTemplate.ReadText(entry.Value);
             if (
                 (
                     Fault(mail, text, wording.Vi)
@@ -129,7 +129,7 @@ public sealed class MailKind : OverrideKind
     }
 
     /// <summary>Returns nothing, because workflows do not use the system's emails.</summary>
-    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) => [];
+    public override IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key) => [];
 
     private static Text? Fault(MailTemplate mail, MailText text, string words) =>
         words.Length == 0 ? new($"{text.Label.Vi}: chưa có chữ nào.", $"{text.Label.En}: enter some text.")
@@ -165,14 +165,14 @@ public sealed class MailKind : OverrideKind
         );
 
     private static Text WordingOf(JsonElement content, MailText text) =>
-        content.Property(text.Id) is { } entry && MailTemplate.Words(entry) is { Vi.Length: > 0 } wording
+        content.Property(text.Id) is { } entry && MailTemplate.ReadText(entry) is { Vi.Length: > 0 } wording
             ? wording with
             {
                 English = wording.English ?? text.Says.English,
             }
             : text.Says;
 
-    private static JsonElement Content(Dictionary<string, Text> texts, Text name)
+    private static JsonElement BuildContent(Dictionary<string, Text> texts, Text name)
     {
         var content = new JsonObject { ["vi"] = name.Vi, ["en"] = name.English };
         foreach (var (id, text) in texts)

@@ -31,15 +31,15 @@ public sealed partial record MailTemplate(
         var root = file.RootElement;
         return new MailTemplate(
             id,
-            Words(root),
-            Words(root.GetProperty("when")),
+            ReadText(root),
+            ReadText(root.GetProperty("when")),
             [
                 .. root.GetProperty("fields")
                     .EnumerateArray()
                     .Select(field => new MailField(
                         StringOf(field, "id")!,
-                        Words(field),
-                        Words(field.GetProperty("example"))
+                        ReadText(field),
+                        ReadText(field.GetProperty("example"))
                     )),
             ],
             [
@@ -47,8 +47,8 @@ public sealed partial record MailTemplate(
                     .EnumerateArray()
                     .Select(text => new MailText(
                         StringOf(text, "id")!,
-                        Words(text.GetProperty("label")),
-                        Words(text),
+                        ReadText(text.GetProperty("label")),
+                        ReadText(text),
                         StringOf(text, "one"),
                         text.TryGetProperty("fields", out var fields)
                             ? [.. fields.EnumerateArray().Select(field => field.GetString()!)]
@@ -68,14 +68,14 @@ public sealed partial record MailTemplate(
             .FirstOrDefault(name => !text.Fields.Contains(name));
 
     /// <summary>Returns a text with example values in its merge fields.</summary>
-    public string Example(string words, Language language) =>
+    public string FillWithExamples(string words, Language language) =>
         Merge(words, name => Fields.FirstOrDefault(field => field.Id == name)?.Example.In(language) ?? $"{{{name}}}");
 
     /// <summary>Replaces the merge fields with their values. A value is always treated as plain text.</summary>
     internal static string Merge(string words, Func<string, string> value) =>
         Placeholder().Replace(words, match => value(match.Groups["name"].Value));
 
-    internal static Text Words(JsonElement json) => new(StringOf(json, "vi") ?? "", StringOf(json, "en"));
+    internal static Text ReadText(JsonElement json) => new(StringOf(json, "vi") ?? "", StringOf(json, "en"));
 
     private static string? StringOf(JsonElement json, string name) =>
         json.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;

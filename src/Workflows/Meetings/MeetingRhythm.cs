@@ -20,7 +20,7 @@ public sealed record PeriodMeeting(
 public sealed record CellRhythm(OrganisationId Cell, ImmutableSortedDictionary<string, PeriodMeeting> Meetings)
 {
     /// <summary>Checks whether the cell existed and had to hold a meeting in all of the periods.</summary>
-    public bool OwedAll(IReadOnlyCollection<string> periods) => periods.All(Meetings.ContainsKey);
+    public bool HadToMeetInAll(IReadOnlyCollection<string> periods) => periods.All(Meetings.ContainsKey);
 
     /// <summary>Checks whether the cell met in all of the periods.</summary>
     public bool MetInAll(IReadOnlyCollection<string> periods) =>
@@ -56,7 +56,7 @@ public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableAr
         );
 
     /// <summary>The cells that had to meet in every period. Empty while no period is over.</summary>
-    public IEnumerable<CellRhythm> Owing => Periods.IsEmpty ? [] : Cells.Where(cell => cell.OwedAll(Periods));
+    public IEnumerable<CellRhythm> Owing => Periods.IsEmpty ? [] : Cells.Where(cell => cell.HadToMeetInAll(Periods));
 
     /// <summary>The cells that had to meet in every period, and did.</summary>
     public IEnumerable<CellRhythm> Keeping => Owing.Where(cell => cell.MetInAll(Periods));

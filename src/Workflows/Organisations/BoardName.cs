@@ -6,7 +6,7 @@ namespace Procedures.Organisations;
 public sealed record BoardName(string Name, string Symbol)
 {
     /// <summary>The name of a board whose committee has entered none.</summary>
-    public const string Usual = "Ban Tổ chức";
+    public const string DefaultName = "Ban Tổ chức";
 
     /// <summary>Board names are stored among an organisation's flags, with their dates.</summary>
     private const string Prefix = "board:";
@@ -19,14 +19,14 @@ public sealed record BoardName(string Name, string Symbol)
     /// The symbol if it differs from the initials of the name. Otherwise null, so that the symbol changes with the
     /// name.
     /// </summary>
-    internal string? OwnSymbol => Symbol == InitialsOf(Name) ? null : Symbol;
+    internal string? CustomSymbol => Symbol == InitialsOf(Name) ? null : Symbol;
 
     /// <summary>Returns the board of a profile; null if it has the usual one. Without a symbol, the initials of the name are taken.</summary>
     internal static BoardName? Find(OrganisationProfile profile)
     {
-        var name = profile.Board ?? Usual;
+        var name = profile.Board ?? DefaultName;
         var board = new BoardName(name, profile.BoardSymbol ?? InitialsOf(name));
-        return board is { Name: Usual, Symbol: PaperSeries.Board } ? null : board;
+        return board is { Name: DefaultName, Symbol: PaperSeries.Board } ? null : board;
     }
 
     internal static BoardName? FromFlag(string flag) =>
@@ -35,8 +35,8 @@ public sealed record BoardName(string Name, string Symbol)
             : null;
 
     /// <summary>Returns the field that is wrong, and why. Null if the board can be stored.</summary>
-    /// <param name="ofCommittee">the symbol of the committee's own papers, if it has entered one</param>
-    internal (string Field, Text Sentence)? FaultBeside(string? ofCommittee)
+    /// <param name="committeeSymbol">the symbol of the committee's own papers, if it has entered one</param>
+    internal (string Field, Text Sentence)? Validate(string? committeeSymbol)
     {
         if (Name.Length > MaxNameLength)
             return ("board", new("Tên ban quá dài.", "The name of the board is too long."));
@@ -45,7 +45,7 @@ public sealed record BoardName(string Name, string Symbol)
                 "boardSymbol",
                 new("Ký hiệu của ban chỉ gồm chữ cái, ví dụ BXDĐ.", "Use only letters for the code, such as BXDĐ.")
             );
-        if (Symbol == ofCommittee || PaperSeries.IsOfAnotherBody(Symbol))
+        if (Symbol == committeeSymbol || PaperSeries.IsOfAnotherBody(Symbol))
             return (
                 "boardSymbol",
                 new($"{Symbol} là ký hiệu của cơ quan khác.", $"{Symbol} is the code of another body.")

@@ -46,13 +46,13 @@ internal static class CellLevels
         string AdjustedType(DateOnly day)
         {
             var type = unit.TypeAt(day);
-            var isGrassroots = IsAboveGrassroots(unit.Parents, day);
-            if (!OrganisationTypes.IsCell(type) || isGrassroots == IsAboveGrassroots(earlierParents, day))
+            var isGrassroots = IsParentAboveGrassroots(unit.Parents, day);
+            if (!OrganisationTypes.IsCell(type) || isGrassroots == IsParentAboveGrassroots(earlierParents, day))
                 return type;
             return isGrassroots ? OrganisationTypes.GrassrootsCell : OrganisationTypes.Cell;
         }
 
-        bool IsAboveGrassroots(ImmutableArray<Dated<OrganisationId?>> parents, DateOnly day) =>
+        bool IsParentAboveGrassroots(ImmutableArray<Dated<OrganisationId?>> parents, DateOnly day) =>
             parents.RowAt(day)?.Value is { } parent
             && tree.TypeAt(parent, day) is OrganisationTypes.Province or OrganisationTypes.DirectSuperior;
     }

@@ -19,7 +19,7 @@ public sealed record Organisation(
     DateOnly? Dissolved = null
 )
 {
-    private const string FormerKind = "kind:";
+    private const string FormerKindPrefix = "kind:";
 
     /// <summary>
     /// Its sector: one of <see cref="OrganisationKinds"/>, or null if not entered. Former kinds are stored among the flags, with their
@@ -46,7 +46,7 @@ public sealed record Organisation(
     public ImmutableArray<FormerName> FormerNames { get; init; } = [];
 
     /// <summary>Returns the organisation with the name that it had at a moment. A paper keeps the name under which it was signed.</summary>
-    public Organisation Named(Instant at) =>
+    public Organisation WithNameAt(Instant at) =>
         FormerNames.Where(name => at < name.Until).MinBy(name => name.Until) is { } former
             ? this with
             {
@@ -61,13 +61,13 @@ public sealed record Organisation(
 
     private IEnumerable<Dated<string>> FormerKinds => Flags.Where(IsFormerKind);
 
-    private static bool IsFormerKind(Dated<string> flag) => flag.Value.StartsWith(FormerKind, StringComparison.Ordinal);
+    private static bool IsFormerKind(Dated<string> flag) => flag.Value.StartsWith(FormerKindPrefix, StringComparison.Ordinal);
 
     internal string TypeAt(DateOnly on) => Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
 
     public string? KindAt(DateOnly on) =>
         FormerKinds.Where(row => on <= row.To).MinBy(row => row.To) is { } former
-            ? former.Value[FormerKind.Length..]
+            ? former.Value[FormerKindPrefix.Length..]
             : Kind;
 
     /// <summary>Returns the organisation with another kind from a day on. The first kind that is ever entered applies to all its days.</summary>
@@ -77,16 +77,16 @@ public sealed record Organisation(
             Kind = kind,
             Flags =
                 Kind is { } oldKind && oldKind != kind && KindSince is var since && since < from
-                    ? Flags.Add(new(FormerKind + oldKind, since, from.AddDays(-1)))
+                    ? Flags.Add(new(FormerKindPrefix + oldKind, since, from.AddDays(-1)))
                     : Flags,
         };
 
     /// <summary>Returns its flags on a day.</summary>
-    public IEnumerable<string> MarksAt(DateOnly on) =>
-        Flags.Where(flag => flag.Covers(on) && IsMark(flag)).Select(flag => flag.Value);
+    public IEnumerable<string> FlagsAt(DateOnly on) =>
+        Flags.Where(flag => flag.Covers(on) && IsOrdinaryFlag(flag)).Select(flag => flag.Value);
 
     /// <summary>Returns false for former kinds and board names, which are stored among the flags too.</summary>
-    internal static bool IsMark(Dated<string> flag) => !IsFormerKind(flag) && !IsBoard(flag);
+    internal static bool IsOrdinaryFlag(Dated<string> flag) => !IsFormerKind(flag) && !IsBoard(flag);
 
     private static bool IsBoard(Dated<string> flag) => BoardName.FromFlag(flag.Value) is not null;
 

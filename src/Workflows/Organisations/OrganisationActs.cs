@@ -48,7 +48,7 @@ public static partial class OrganisationActs
         var decision = DecideByKind(act, facts);
         if (decision.Refusal is not null)
             return decision;
-        return TreeCheck.FaultOf(facts.Directory, decision.Organisations) is { } fault
+        return TreeCheck.FindProblem(facts.Directory, decision.Organisations) is { } fault
             ? Refuse(new() { [act is EndOrganisation ? "lastDay" : "from"] = fault })
             : CellLevels.Adjust(decision, facts);
     }
@@ -81,16 +81,16 @@ public static partial class OrganisationActs
     /// </summary>
     public static string NextCode(OrganisationDirectory directory, OrganisationId parent, string type, DateOnly on)
     {
-        var above = directory.Get(parent).Code;
+        var parentCode = directory.Get(parent).Code;
         var neighbours = directory
             .ChildrenAt(parent, on)
             .Select(directory.Get)
-            .Where(organisation => organisation.Code.StartsWith(above + ".", StringComparison.Ordinal))
+            .Where(organisation => organisation.Code.StartsWith(parentCode + ".", StringComparison.Ordinal))
             .ToArray();
         var sibling = neighbours.LastOrDefault(organisation => organisation.Types.RowAt(on)?.Value == type)
             ?? neighbours.LastOrDefault();
         var stem = sibling?.Code[..sibling.Code.LastIndexOf('.')]
-            ?? (type == OrganisationTypes.Cell && above.Count(letter => letter == '.') == 2 ? above + ".000" : above);
+            ?? (type == OrganisationTypes.Cell && parentCode.Count(letter => letter == '.') == 2 ? parentCode + ".000" : parentCode);
         var usedCodes = directory.All.Select(organisation => organisation.Code).ToHashSet(StringComparer.Ordinal);
         for (var number = 1; ; number++)
             if (
@@ -103,7 +103,7 @@ public static partial class OrganisationActs
     private static OrganisationDecision Establish(FoundOrganisation founding, OrganisationFacts facts)
     {
         var errors = new Dictionary<string, Text>();
-        var profile = Tidied(founding.Profile);
+        var profile = NormalizeProfile(founding.Profile);
         if (facts.Directory.Find(founding.Parent) is not { } parent || !parent.Exists(facts.Today))
             errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên.", "Choose the parent organisation."));
         else if (OrganisationTypes.IsCell(facts.Directory.TypeAt(parent.Id, facts.Today)))
@@ -124,7 +124,7 @@ public static partial class OrganisationActs
                 profile.NameEn,
                 Dated.Since<OrganisationId?>(founding.Parent, founding.From),
                 Dated.Since(profile.Type, founding.From),
-                [.. OrganisationProfile.Split(profile.Flags).Select(flag => new Dated<string>(flag, founding.From))],
+                [.. OrganisationProfile.SplitFlags(profile.Flags).Select(flag => new Dated<string>(flag, founding.From))],
                 profile.Area,
                 founding.From
             )
@@ -147,8 +147,8 @@ public static partial class OrganisationActs
 
     private static OrganisationDecision Edit(EditOrganisation edit, Organisation organisation, OrganisationFacts facts)
     {
-        var wanted = Tidied(edit.Wanted);
-        var fields = OrganisationProperty.Differing(edit.Seen, wanted);
+        var wanted = NormalizeProfile(edit.Wanted);
+        var fields = OrganisationProperty.DifferingProperties(edit.Seen, wanted);
         if (fields.IsEmpty)
             return OrganisationDecision.Refuse(MemberActs.Unchanged);
         var current = OrganisationProfile.From(organisation, facts.Today);
@@ -166,7 +166,7 @@ public static partial class OrganisationActs
         if (edit.From > facts.Today)
             errors.Add("from", MemberActs.FutureDate("from", edit.From.Value).Sentence);
         if (edit.From < organisation.Founded)
-            errors.TryAdd("from", TreeCheck.FoundedOn(organisation));
+            errors.TryAdd("from", TreeCheck.DescribeFounding(organisation));
         var types = organisation.Types;
         var flags = organisation.Flags;
         if (fields.Any(field => field.Id == "type"))
@@ -188,7 +188,7 @@ public static partial class OrganisationActs
             types = SetDated(organisation.Types, wanted.Type, edit.From, facts.Today, errors);
         }
         if (fields.Any(field => field.Id == "flags"))
-            flags = Flags(organisation.Flags, OrganisationProfile.Split(wanted.Flags), edit.From, organisation.Founded);
+            flags = UpdateFlags(organisation.Flags, OrganisationProfile.SplitFlags(wanted.Flags), edit.From, organisation.Founded);
         if (edit.From is { } day && fields.Any(field => field.Id == "kind"))
         {
             if (day < organisation.KindSince)
@@ -210,7 +210,7 @@ public static partial class OrganisationActs
                     new(facts.Now, organisation.Name, organisation.NameEn, organisation.Place)
                 ),
             };
-        return new(null, [after], [], null, Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted))));
+        return new(null, [after], [], null, Changes.Join(fields.Select(field => field.DescribeChange(edit.Seen, wanted))));
     }
 
     private static OrganisationDecision Move(MoveOrganisation move, Organisation organisation, OrganisationFacts facts)
@@ -277,7 +277,7 @@ public static partial class OrganisationActs
         if (end.LastDay > facts.Today)
             errors.Add("lastDay", MemberActs.FutureDate("lastDay", end.LastDay).Sentence);
         if (end.LastDay < organisation.Founded)
-            errors.TryAdd("lastDay", TreeCheck.FoundedOn(organisation));
+            errors.TryAdd("lastDay", TreeCheck.DescribeFounding(organisation));
         ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(organisation.Id, facts.Today)];
         var isCell = OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, facts.Today));
         Organisation? into = null;
@@ -295,9 +295,9 @@ public static partial class OrganisationActs
                     )
                 );
             else if (end.LastDay.DayNumber + 1 < into.Founded.DayNumber)
-                errors.TryAdd("lastDay", TreeCheck.FoundedOn(into));
+                errors.TryAdd("lastDay", TreeCheck.DescribeFounding(into));
             else if (into.Dissolved is not null)
-                errors.Add("into", TreeCheck.EndedOn(into));
+                errors.Add("into", TreeCheck.DescribeEnd(into));
             else if (isCell != OrganisationTypes.IsCell(directory.TypeAt(into.Id, facts.Today)))
                 errors.Add(
                     "into",
@@ -351,7 +351,7 @@ public static partial class OrganisationActs
         if (errors.Count > 0)
             return Refuse(errors);
         var posts = ImmutableArray.CreateBuilder<Position>();
-        var next = directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max();
+        var lastPostId = directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max();
         foreach (
             var post in directory
                 .AllPosts.Where(post => post.Organisation == organisation.Id && post.IsOpenAt(from))
@@ -368,7 +368,7 @@ public static partial class OrganisationActs
                 posts.Add(
                     post with
                     {
-                        Id = ++next,
+                        Id = ++lastPostId,
                         Organisation = into.Id,
                         From = from > post.From ? from : post.From,
                     }
@@ -388,15 +388,15 @@ public static partial class OrganisationActs
         );
     }
 
-    private static OrganisationProfile Tidied(OrganisationProfile typed)
+    private static OrganisationProfile NormalizeProfile(OrganisationProfile typed)
     {
-        string? TidyOrNull(string? text) => MemberActs.Tidy(text) is { Length: > 0 } word ? word : null;
-        var name = MemberActs.Tidy(typed.Name);
+        string? TidyOrNull(string? text) => MemberActs.NormalizeName(text) is { Length: > 0 } word ? word : null;
+        var name = MemberActs.NormalizeName(typed.Name);
         return typed with
         {
             Name = name,
             NameEn = TidyOrNull(typed.NameEn) ?? name,
-            Code = Dotted(typed.Code),
+            Code = AddDotsToCode(typed.Code),
             Place = TidyOrNull(typed.Place),
             Symbol = TidyOrNull(typed.Symbol),
             Board = TidyOrNull(typed.Board),
@@ -407,7 +407,7 @@ public static partial class OrganisationActs
     }
 
     /// <summary>Adds the dots to a code that was typed without them. The groups have 2, 3, 3, 3 and 3 digits.</summary>
-    private static string Dotted(string? code)
+    private static string AddDotsToCode(string? code)
     {
         var bare = string.Concat((code ?? "").Where(letter => !char.IsWhiteSpace(letter)));
         return bare.Length is 5 or 8 or 11 or 14 && bare.All(char.IsAsciiDigit)
@@ -438,7 +438,7 @@ public static partial class OrganisationActs
             errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose a sector from the list."));
         if (profile.Area is { } area && !OrganisationAreas.IsKnown(area))
             errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
-        if (BoardName.Find(profile)?.FaultBeside(profile.Symbol) is var (field, sentence))
+        if (BoardName.Find(profile)?.Validate(profile.Symbol) is var (field, sentence))
             errors.TryAdd(field, sentence);
         if (!CodePattern().IsMatch(profile.Code))
             errors.TryAdd(
@@ -502,7 +502,7 @@ public static partial class OrganisationActs
         ];
     }
 
-    private static ImmutableArray<Dated<string>> Flags(
+    private static ImmutableArray<Dated<string>> UpdateFlags(
         ImmutableArray<Dated<string>> rows,
         ImmutableArray<string> wanted,
         DateOnly? from,
@@ -511,7 +511,7 @@ public static partial class OrganisationActs
         [
             // a flag that was wrong from the start gets an end before its first day
             .. rows.Select(row =>
-                row.To is null && Organisation.IsMark(row) && !wanted.Contains(row.Value)
+                row.To is null && Organisation.IsOrdinaryFlag(row) && !wanted.Contains(row.Value)
                     ? row with
                     {
                         To = (from is { } day && day > row.From ? day : row.From).AddDays(-1),

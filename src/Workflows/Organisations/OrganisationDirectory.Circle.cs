@@ -7,7 +7,7 @@ public sealed partial class OrganisationDirectory
     /// organisation officers. It tries the post and its stand-ins, first here and then at each organisation above. If
     /// everybody is away, the task waits for the first of them.
     /// </summary>
-    public ImmutableArray<Holder> HoldersWithin(
+    public ImmutableArray<Holder> HoldersOfRestrictedTask(
         string role,
         OrganisationId organisation,
         DateOnly on,
@@ -16,10 +16,10 @@ public sealed partial class OrganisationDirectory
     {
         (OrganisationId Place, string Role)[] chain =
         [
-            .. Roles.ChainOf(role).Prepend(role).Select(next => (organisation, next)),
+            .. Roles.StandInChainOf(role).Prepend(role).Select(next => (organisation, next)),
             .. AncestorsAt(organisation, on)
                 .SelectMany(place =>
-                    Roles.ChainOf(Roles.Above(role)).Prepend(Roles.Above(role)).Select(next => (place, next))
+                    Roles.StandInChainOf(Roles.MatchingPostAbove(role)).Prepend(Roles.MatchingPostAbove(role)).Select(next => (place, next))
                 ),
         ];
         PersonId? absentHolder = null;
@@ -43,7 +43,7 @@ public sealed partial class OrganisationDirectory
                     post.Name,
                     post.Role,
                     post.Organisation,
-                    HowOf(role, post.Role)
+                    AssignmentReasonOf(role, post.Role)
                 )),
         ];
     }

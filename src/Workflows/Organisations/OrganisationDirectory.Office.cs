@@ -19,7 +19,7 @@ public sealed partial class OrganisationDirectory
     public OrganisationId OfficeAt(DateOnly on) => StandaloneAt(on) ?? Root;
 
     /// <summary>Whether this is a province that does not use the system. Its posts and bodies are not expected to have anybody.</summary>
-    public bool IsOutside(OrganisationId? organisation, DateOnly on) =>
+    public bool IsProvinceOutsideSystem(OrganisationId? organisation, DateOnly on) =>
         organisation == Root && StandaloneAt(on) is not null;
 
     /// <summary>Returns the name of a post. A post of the organisation board is named after the board of its committee.</summary>
@@ -34,7 +34,7 @@ public sealed partial class OrganisationDirectory
         return committee is { } id && Find(id)?.BoardAt(on) is { } board
             ? label with
             {
-                Vi = label.Vi.Replace(BoardName.Usual, board.Name, StringComparison.OrdinalIgnoreCase),
+                Vi = label.Vi.Replace(BoardName.DefaultName, board.Name, StringComparison.OrdinalIgnoreCase),
             }
             : label;
     }

@@ -85,7 +85,7 @@ public sealed partial class OrganisationDirectory
         var holders = AvailableHolders(role, role, organisation, on, excluding, restricted, out var absentHolder);
         if (!holders.IsEmpty)
             return holders;
-        foreach (var next in Roles.ChainOf(role))
+        foreach (var next in Roles.StandInChainOf(role))
         {
             var standIns = AvailableHolders(role, next, organisation, on, excluding, restricted, out _);
             if (!standIns.IsEmpty)
@@ -93,10 +93,10 @@ public sealed partial class OrganisationDirectory
                     ? standIns
                     : [.. standIns.Select(holder => holder with { For = absentHolder })];
         }
-        return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, restricted, absentHolder);
+        return RouteOnBehalf(Roles.OnBehalfChainOf(role), organisation, on, excluding, restricted, absentHolder);
     }
 
-    private ImmutableArray<Holder> OnBehalf(
+    private ImmutableArray<Holder> RouteOnBehalf(
         ImmutableArray<string> officers,
         OrganisationId organisation,
         DateOnly on,
@@ -117,7 +117,7 @@ public sealed partial class OrganisationDirectory
         }
         // Everybody up to the province is away without a substitute, or has no account. The task goes to a provincial
         // officer, so that it still has an assignee.
-        IEnumerable<string> last = officers.Contains(Roles.OrganisationOfficer)
+        IEnumerable<string> fallbackRoles = officers.Contains(Roles.OrganisationOfficer)
             ?
             [
                 Roles.ProvincialOrganisationOfficer,
@@ -128,7 +128,7 @@ public sealed partial class OrganisationDirectory
             : officers;
         return
         [
-            .. last.Append(restricted ? Roles.CommitteeSecretary : Roles.Administrator)
+            .. fallbackRoles.Append(restricted ? Roles.CommitteeSecretary : Roles.Administrator)
                 .SelectMany(role => PostAt(Root, role, on))
                 .Where(post => excluding?.Contains(post.Person) != true)
                 .Take(1)
@@ -167,7 +167,7 @@ public sealed partial class OrganisationDirectory
             }
             if (!IsAbsent(post.Person, on))
             {
-                present.Add(new Holder(post.Person, post.Name, role, organisation, HowOf(wantedRole, role)));
+                present.Add(new Holder(post.Person, post.Name, role, organisation, AssignmentReasonOf(wantedRole, role)));
                 continue;
             }
             absentHolder ??= post.Person;
@@ -186,8 +186,8 @@ public sealed partial class OrganisationDirectory
         return present.Count > 0 ? present.ToImmutable() : substitutes.ToImmutable();
     }
 
-    private string HowOf(string wantedRole, string held) =>
-        wantedRole == held || Roles.IsEqualTo(held, wantedRole) ? Holder.AsHolder
+    private string AssignmentReasonOf(string wantedRole, string held) =>
+        wantedRole == held || Roles.IsSamePost(held, wantedRole) ? Holder.AsHolder
         : Roles.IsDeputyOf(held, wantedRole) ? Holder.AsDeputy
         : Holder.OnBehalf;
 
@@ -212,7 +212,7 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>A substitution ends when the substitute has lost all the posts that they held when they were named.</summary>
     public bool HasLostSubstitute(Absence absence, DateOnly on) =>
-        absence.Substitute is { } substitute && HasLostAll(AllPostsOf(substitute), absence, on);
+        absence.Substitute is { } substitute && HasLostAllPosts(AllPostsOf(substitute), absence, on);
 
     /// <summary>Returns the absences that would lose their substitute if this post ended on <paramref name="last"/>.</summary>
     public IEnumerable<Absence> SubstitutionsEndingWith(Position post, DateOnly last, DateOnly today)
@@ -222,19 +222,19 @@ public sealed partial class OrganisationDirectory
             absence.Substitute == post.Person
             && absence.To >= today
             && !HasLostSubstitute(absence, absence.To)
-            && HasLostAll(after, absence, absence.To)
+            && HasLostAllPosts(after, absence, absence.To)
         );
     }
 
-    private static bool HasLostAll(ImmutableArray<Position> ofSubstitute, Absence absence, DateOnly on)
+    private static bool HasLostAllPosts(ImmutableArray<Position> substitutePosts, Absence absence, DateOnly on)
     {
-        var whenNamed = ofSubstitute.Where(post =>
+        var postsWhenNamed = substitutePosts.Where(post =>
             absence.SubstitutePosts?.Contains(post.Id) ?? post.Covers(absence.From)
         );
-        return whenNamed.Any() && whenNamed.All(post => post.To < on && !IsRenewed(post));
+        return postsWhenNamed.Any() && postsWhenNamed.All(post => post.To < on && !IsRenewed(post));
 
         bool IsRenewed(Position ended) =>
-            ofSubstitute.Any(post =>
+            substitutePosts.Any(post =>
                 post.Covers(on) && post.Role == ended.Role && post.Organisation == ended.Organisation
             );
     }
@@ -251,9 +251,9 @@ public sealed partial class OrganisationDirectory
         return null;
     }
 
-    private OrganisationId Above(OrganisationId acted, DateOnly on)
+    private OrganisationId Above(OrganisationId actingBody, DateOnly on)
     {
-        for (var at = ParentAt(acted, on); at is { } current; at = ParentAt(current, on))
+        for (var at = ParentAt(actingBody, on); at is { } current; at = ParentAt(current, on))
             if (!OrganisationTypes.IsSectional(TypeAt(current, on)))
                 return current;
         return Root;

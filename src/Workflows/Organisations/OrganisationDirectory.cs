@@ -37,7 +37,7 @@ public sealed partial class OrganisationDirectory
         Version = version;
         Known = known ?? PostBook.Shipped;
         var all = organisations.ToArray();
-        paths = new(Math.Max(256, 4 * all.Length), FindPath);
+        paths = new(Math.Max(256, 4 * all.Length), BuildPath);
         this.organisations = all.ToDictionary(organisation => organisation.Id);
         labels = all.ToDictionary(
             organisation => organisation.Id,
@@ -141,7 +141,7 @@ public sealed partial class OrganisationDirectory
     /// <summary>Returns the path from the province down to the organisation: <c>/1/12/345/</c>. It is a prefix of all paths below.</summary>
     public string PathAt(OrganisationId id, DateOnly on) => paths.Get((id, on));
 
-    private string FindPath((OrganisationId Id, DateOnly On) key)
+    private string BuildPath((OrganisationId Id, DateOnly On) key)
     {
         var path = new StringBuilder("/");
         foreach (var step in AncestorsAt(key.Id, key.On).Reverse().Append(key.Id))
@@ -152,7 +152,7 @@ public sealed partial class OrganisationDirectory
     /// <summary>
     /// Returns the prefix of the paths of an organisation and all below it: its own path, or <see cref="Everywhere"/> for the province.
     /// </summary>
-    public string ReachAt(OrganisationId id, DateOnly on) => id == Root ? Everywhere : PathAt(id, on);
+    public string PathPrefixAt(OrganisationId id, DateOnly on) => id == Root ? Everywhere : PathAt(id, on);
 
     /// <summary>The prefix of every path.</summary>
     public const string Everywhere = "/";
@@ -272,10 +272,10 @@ public sealed partial class OrganisationDirectory
     public IEnumerable<BodyMember> AllSeats => bodies.Values.SelectMany(seats => seats);
 
     /// <summary>Returns the same tree with other kinds of posts and bodies.</summary>
-    public OrganisationDirectory Knowing(PostBook known) =>
-        known == Known
+    public OrganisationDirectory WithPostBook(PostBook postBook) =>
+        postBook == Known
             ? this
-            : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, known)
+            : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, postBook)
             {
                 WithoutAccount = WithoutAccount,
             };
@@ -296,15 +296,15 @@ public sealed partial class OrganisationDirectory
     /// <summary>Returns the tree after a change.</summary>
     public OrganisationDirectory With(TreeChange change)
     {
-        var seats = change.Seats.Select(SeatKey).ToHashSet();
-        var ids = change.Organisations.Select(organisation => organisation.Id).ToHashSet();
-        var held = change.Posts.Select(post => post.Id).ToHashSet();
+        var changedSeatKeys = change.Seats.Select(SeatKey).ToHashSet();
+        var changedOrganisationIds = change.Organisations.Select(organisation => organisation.Id).ToHashSet();
+        var changedPostIds = change.Posts.Select(post => post.Id).ToHashSet();
         return new(
             Version,
-            organisations.Values.Where(organisation => !ids.Contains(organisation.Id)).Concat(change.Organisations),
-            AllPosts.Where(post => !held.Contains(post.Id)).Concat(change.Posts),
+            organisations.Values.Where(organisation => !changedOrganisationIds.Contains(organisation.Id)).Concat(change.Organisations),
+            AllPosts.Where(post => !changedPostIds.Contains(post.Id)).Concat(change.Posts),
             AllAbsences,
-            AllSeats.Where(seat => !seats.Contains(SeatKey(seat))).Concat(change.Seats),
+            AllSeats.Where(seat => !changedSeatKeys.Contains(SeatKey(seat))).Concat(change.Seats),
             Known
         )
         {

@@ -8,15 +8,15 @@ public abstract record OrganisationEffect : TreeEffect
 {
     private protected OrganisationEffect() { }
 
-    private protected abstract OrganisationAct Act(TreeContext context);
+    private protected abstract OrganisationAct CreateAct(TreeContext context);
 
-    public override Text? Refusal(TreeContext context) =>
-        OrganisationActs.Decide(Act(context), Facts(context)).Refusal is { } refusal ? SentenceOf(refusal) : null;
+    public override Text? FindRefusal(TreeContext context) =>
+        OrganisationActs.Decide(CreateAct(context), CreateFacts(context)).Refusal is { } refusal ? SentenceOf(refusal) : null;
 
-    public override TreeChange Change(TreeContext context) =>
-        TreeChange.From(OrganisationActs.Decide(Act(context), Facts(context)));
+    public override TreeChange ComputeChange(TreeContext context) =>
+        TreeChange.From(OrganisationActs.Decide(CreateAct(context), CreateFacts(context)));
 
-    private protected static OrganisationFacts Facts(TreeContext context) =>
+    private protected static OrganisationFacts CreateFacts(TreeContext context) =>
         new(context.Directory, context.Today, context.Now);
 
     private protected static Text SentenceOf(Refusal refusal) =>
@@ -34,7 +34,7 @@ public sealed record OrganisationFounded(
     string? Flags = null
 ) : OrganisationEffect
 {
-    private protected override OrganisationAct Act(TreeContext context) =>
+    private protected override OrganisationAct CreateAct(TreeContext context) =>
         new FoundOrganisation(
             new OrganisationProfile(Name, Name, Code ?? "", Type, Area: Area, Flags: Flags ?? ""),
             Parent ?? Place,
@@ -52,45 +52,45 @@ public sealed record OrganisationChanged(
     string? Flags = null
 ) : OrganisationEffect
 {
-    public override Text? Refusal(TreeContext context)
+    public override Text? FindRefusal(TreeContext context)
     {
         if (context.Directory.Find(Place) is not { } organisation)
             return new("Không tìm thấy tổ chức này.", "Organisation not found.");
-        if (HasEdits(organisation, context) && base.Refusal(context) is { } editRefusal)
+        if (HasEdits(organisation, context) && base.FindRefusal(context) is { } editRefusal)
             return editRefusal;
         return
             Parent is { } parent
-            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(context)).Refusal
+            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), CreateFacts(context)).Refusal
                 is { } moveRefusal
             ? SentenceOf(moveRefusal)
             : null;
     }
 
-    public override TreeChange Change(TreeContext context)
+    public override TreeChange ComputeChange(TreeContext context)
     {
         var changed = HasEdits(context.Directory.Get(Place), context)
-            ? base.Change(context)
+            ? base.ComputeChange(context)
             : new TreeChange([], [], []);
         if (Parent is not { } parent)
             return changed;
         return TreeChange.From(
             OrganisationActs.Decide(
                 new MoveOrganisation(Place, parent, From),
-                Facts(context with { Directory = context.Directory.Replacing(changed.Organisations, changed.Posts) })
+                CreateFacts(context with { Directory = context.Directory.Replacing(changed.Organisations, changed.Posts) })
             )
         );
     }
 
-    private protected override OrganisationAct Act(TreeContext context)
+    private protected override OrganisationAct CreateAct(TreeContext context)
     {
         var seen = OrganisationProfile.From(context.Directory.Get(Place), context.Today);
-        return new EditOrganisation(Place, seen, Wanted(seen), From);
+        return new EditOrganisation(Place, seen, ApplyEditsTo(seen), From);
     }
 
     private bool HasEdits(Organisation organisation, TreeContext context) =>
-        OrganisationProfile.From(organisation, context.Today) is var seen && seen != Wanted(seen);
+        OrganisationProfile.From(organisation, context.Today) is var seen && seen != ApplyEditsTo(seen);
 
-    private OrganisationProfile Wanted(OrganisationProfile seen) =>
+    private OrganisationProfile ApplyEditsTo(OrganisationProfile seen) =>
         seen with
         {
             Name = Name ?? seen.Name,
@@ -108,11 +108,11 @@ public sealed record OrganisationChanged(
 public sealed record OrganisationDissolved([property: JsonRequired] DateOnly From, OrganisationId? Successor = null)
     : OrganisationEffect
 {
-    public override Text? Refusal(TreeContext context) =>
+    public override Text? FindRefusal(TreeContext context) =>
         context.MembersOf(Place, From) is > 0 and var members
             ? OrganisationActs.MembersWithoutCell(members)
-            : base.Refusal(context);
+            : base.FindRefusal(context);
 
-    private protected override OrganisationAct Act(TreeContext context) =>
+    private protected override OrganisationAct CreateAct(TreeContext context) =>
         new EndOrganisation(Place, From.AddDays(-1), Successor);
 }

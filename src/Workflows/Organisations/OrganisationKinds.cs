@@ -20,7 +20,7 @@ public static class OrganisationKinds
         Other = "other";
 
     /// <summary>The id used for organisations whose kind was not entered.</summary>
-    public const string Unsaid = "unsaid";
+    public const string Unspecified = "unsaid";
 
     /// <summary>In the order of the forms.</summary>
     public static readonly ImmutableArray<(string Id, Text Name)> All =

@@ -21,25 +21,25 @@ public sealed record OrganisationProfile(
     /// <summary>The board's symbol in the numbers of its papers; null: the initials of its name.</summary>
     public string? BoardSymbol { get; init; }
 
-    public static OrganisationProfile From(Organisation one, DateOnly on) =>
+    public static OrganisationProfile From(Organisation organisation, DateOnly on) =>
         new(
-            one.Name,
-            one.NameEn,
-            one.Code,
-            one.TypeAt(on),
-            one.KindAt(on),
-            one.Area,
-            Joined(one.MarksAt(on)),
-            one.Place,
-            one.Symbol,
-            one.Term
+            organisation.Name,
+            organisation.NameEn,
+            organisation.Code,
+            organisation.TypeAt(on),
+            organisation.KindAt(on),
+            organisation.Area,
+            JoinFlags(organisation.FlagsAt(on)),
+            organisation.Place,
+            organisation.Symbol,
+            organisation.Term
         )
         {
-            Board = one.BoardAt(on)?.Name,
-            BoardSymbol = one.BoardAt(on)?.OwnSymbol,
+            Board = organisation.BoardAt(on)?.Name,
+            BoardSymbol = organisation.BoardAt(on)?.CustomSymbol,
         };
 
-    public static string Joined(IEnumerable<string> flags)
+    public static string JoinFlags(IEnumerable<string> flags)
     {
         var all = flags.ToHashSet();
         return string.Join(
@@ -50,7 +50,7 @@ public sealed record OrganisationProfile(
         );
     }
 
-    public static ImmutableArray<string> Split(string flags) =>
+    public static ImmutableArray<string> SplitFlags(string flags) =>
         [.. flags.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
 }
 
@@ -128,7 +128,7 @@ public sealed record OrganisationProperty(
         ),
     ];
 
-    public static ImmutableArray<OrganisationProperty> Differing(OrganisationProfile one, OrganisationProfile other) =>
+    public static ImmutableArray<OrganisationProperty> DifferingProperties(OrganisationProfile one, OrganisationProfile other) =>
         [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
 
     /// <summary>The value in words; empty when there is none.</summary>
@@ -143,10 +143,10 @@ public sealed record OrganisationProperty(
                 "kind" => OrganisationKinds.LabelOf(word),
                 "area" => OrganisationAreas.LabelOf(word),
                 "flags" => new(
-                    string.Join(", ", OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag))),
+                    string.Join(", ", OrganisationProfile.SplitFlags(word).Select(flag => OrganisationFlags.NameOf(flag))),
                     string.Join(
                         ", ",
-                        OrganisationProfile.Split(word).Select(flag => OrganisationFlags.LabelOf(flag).En)
+                        OrganisationProfile.SplitFlags(word).Select(flag => OrganisationFlags.LabelOf(flag).En)
                     )
                 ),
                 _ => new(word),
@@ -154,7 +154,7 @@ public sealed record OrganisationProperty(
             var other => new(other.ToString() ?? ""),
         };
 
-    public Text Change(OrganisationProfile from, OrganisationProfile to) =>
+    public Text DescribeChange(OrganisationProfile from, OrganisationProfile to) =>
         Changes.Describe(Name, Print(from), Print(to));
 }
 

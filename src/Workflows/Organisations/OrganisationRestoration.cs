@@ -22,12 +22,12 @@ internal static class OrganisationRestoration
         var endedPosts = directory
             .AllPosts.Where(post => post.Organisation == ended.Id && post.To == lastDay)
             .ToArray();
-        var reopened = endedPosts.Select(post => MemberPosts.Reopened(post, RestoredHistoryOf(post.Person)));
-        var takenBack = directory.AllPosts.Where(WasKeptAtSuccessor).Select(post => post.EndedBefore(post.From));
+        var reopened = endedPosts.Select(post => MemberPosts.Reopen(post, RestoredHistoryOf(post.Person)));
+        var cancelledAtSuccessor = directory.AllPosts.Where(WasKeptAtSuccessor).Select(post => post.EndedBefore(post.From));
         return new(
             null,
             [ended with { Dissolved = null, Successor = null }, .. children],
-            [.. reopened, .. takenBack],
+            [.. reopened, .. cancelledAtSuccessor],
             null,
             new(
                 $"Bỏ việc ghi nhầm kết thúc hoạt động ngày {lastDay.Print()}. Đảng viên và chức danh trở lại; hồ sơ đã chuyển đi không tự trở lại.",

@@ -102,9 +102,9 @@ public static class OrganisationFlags
     public static string NameOf(string flag) => LabelOf(flag).Vi;
 
     /// <summary>Returns the wording for an organisation that does not have the flag.</summary>
-    public static Text LabelWithout(string flag) => Without.GetValueOrDefault(flag) ?? new(flag, flag);
+    public static Text LabelWithout(string flag) => NamesWithoutFlag.GetValueOrDefault(flag) ?? new(flag, flag);
 
-    private static readonly FrozenDictionary<string, Text> Without = new Dictionary<string, Text>
+    private static readonly FrozenDictionary<string, Text> NamesWithoutFlag = new Dictionary<string, Text>
     {
         [DelegatedToAdmit] = new("Không được ủy quyền kết nạp", "Not authorised to admit members"),
         [EthnicMinority] = new("Không phải vùng đồng bào dân tộc thiểu số", "Not an ethnic minority area"),

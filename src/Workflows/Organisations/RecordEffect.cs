@@ -16,7 +16,7 @@ public abstract record RecordEffect : RegisterEffect
     [JsonIgnore]
     public abstract RegisterRecord Row { get; }
 
-    private protected static readonly JsonElement Nothing = JsonSerializer.SerializeToElement(new { });
+    private protected static readonly JsonElement EmptyValues = JsonSerializer.SerializeToElement(new { });
 }
 
 /// <summary>Adds a record, such as a congress, a rating or an absence.</summary>
@@ -34,7 +34,7 @@ public sealed record Recorded(
 ) : RecordEffect
 {
     [JsonIgnore]
-    public override RegisterRecord Row => new(0, Record, From, Until, Values ?? Nothing);
+    public override RegisterRecord Row => new(0, Record, From, Until, Values ?? EmptyValues);
 }
 
 /// <summary>Changes the latest record of a kind, or the given record. The record gets new values or stops counting.</summary>
@@ -51,5 +51,5 @@ public sealed record RecordChanged(
 ) : RecordEffect
 {
     [JsonIgnore]
-    public override RegisterRecord Row => new(0, Record, From, Until, Values ?? Nothing, State);
+    public override RegisterRecord Row => new(0, Record, From, Until, Values ?? EmptyValues, State);
 }

@@ -49,7 +49,7 @@ public abstract record RegisterEffect
 
 /// <summary>
 /// A change to a person's row. Each effect refuses a record whose state does not allow the change. Use
-/// <see cref="MayApply"/> to check first.
+/// <see cref="FindRefusal"/> to check first.
 /// </summary>
 public abstract record MemberEffect : RegisterEffect
 {
@@ -64,11 +64,11 @@ public abstract record MemberEffect : RegisterEffect
     public virtual int Headcount => 0;
 
     /// <summary>Returns why the change may not apply to the record. Null means that it may.</summary>
-    public abstract string? MayApply(MemberRecord record);
+    public abstract string? FindRefusal(MemberRecord record);
 
-    /// <summary>The record after the change. Refuses what <see cref="MayApply"/> refuses.</summary>
+    /// <summary>The record after the change. Refuses what <see cref="FindRefusal"/> refuses.</summary>
     public MemberRecord Apply(MemberRecord record) =>
-        MayApply(record) is { } reason ? throw new InvalidOperationException(reason) : Changed(record);
+        FindRefusal(record) is { } reason ? throw new InvalidOperationException(reason) : ApplyUnchecked(record);
 
     /// <summary>
     /// Applies the change to the record of a later period. A period whose state no longer allows the change stays as it
@@ -76,21 +76,21 @@ public abstract record MemberEffect : RegisterEffect
     /// example when an end of membership was entered before an earlier-dated recognition.
     /// </summary>
     /// <param name="before">the record on the day of the change, before the change was applied</param>
-    internal MemberRecord CarryInto(MemberRecord record, MemberRecord before) =>
-        MayApply(record) is null && Reaches(record, before) ? Changed(record) : record;
+    internal MemberRecord ApplyToLaterPeriod(MemberRecord record, MemberRecord before) =>
+        FindRefusal(record) is null && AppliesToLaterPeriod(record, before) ? ApplyUnchecked(record) : record;
 
     /// <summary>
     /// Checks whether the change also applies to a later period. A move that is entered late does not undo a later
     /// move.
     /// </summary>
-    private protected virtual bool Reaches(MemberRecord later, MemberRecord before) => true;
+    private protected virtual bool AppliesToLaterPeriod(MemberRecord later, MemberRecord before) => true;
 
-    private protected abstract MemberRecord Changed(MemberRecord record);
+    private protected abstract MemberRecord ApplyUnchecked(MemberRecord record);
 
-    private protected static string? RefuseUnless(bool allowed, MemberRecord record, string what) =>
+    private protected static string? RefuseUnless(bool allowed, MemberRecord record, string action) =>
         allowed
             ? null
-            : $"{record.Name}: {what} không thực hiện được khi đang là “{MemberStates.UnrestrictedLabelOf(record.State).Vi}”.";
+            : $"{record.Name}: {action} không thực hiện được khi đang là “{MemberStates.UnrestrictedLabelOf(record.State).Vi}”.";
 }
 
 /// <summary>An admission was opened: the person is an applicant of the cell. Their details are copied from the first form.</summary>
@@ -103,10 +103,10 @@ public sealed record PersonBecameApplicant(
     string? Ethnicity = null
 ) : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(!record.IsMember && record.State != MemberStates.Deceased, record, "lập hồ sơ xin vào Đảng");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = MemberStates.Applicant,
@@ -126,7 +126,7 @@ public sealed record PersonBecameApplicant(
 public sealed record ReturnedToSympathiser([property: JsonRequired] DateOnly From, string? NextList = null)
     : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         NextList is not (null or "keep" or "remove")
             ? $"“{NextList}” không phải là một cách trả lời; hãy chọn keep hoặc remove."
             : RefuseUnless(
@@ -135,7 +135,7 @@ public sealed record ReturnedToSympathiser([property: JsonRequired] DateOnly Fro
                 "đưa về danh sách cảm tình Đảng"
             );
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = NextList == "remove" ? MemberStates.Out : MemberStates.Sympathiser,
@@ -158,10 +158,10 @@ public sealed record AdmissionDecided(
         init => DecisionDate = value;
     }
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.State == MemberStates.Applicant, record, "ghi quyết định kết nạp");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             DecisionDate = DecisionDate,
@@ -172,10 +172,10 @@ public sealed record AdmissionDecided(
 /// <summary>The ceremony came too late and consent was refused: the signed decision lapses, its number is never used again.</summary>
 public sealed record AdmissionDecisionLapsed([property: JsonRequired] DateOnly From) : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.State == MemberStates.Applicant, record, "hủy hiệu lực quyết định kết nạp");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             DecisionDate = null,
@@ -202,10 +202,10 @@ public sealed record BecameProbationary(
     [JsonIgnore]
     public override int Headcount => 1;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.State == MemberStates.Applicant, record, "vào danh sách đảng viên dự bị");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = MemberStates.Probationary,
@@ -231,10 +231,10 @@ public sealed record MemberRecordMade(
         init => RecordDate = value;
     }
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.IsMember, record, "lập phiếu đảng viên");
 
-    private protected override MemberRecord Changed(MemberRecord record) => record with { MemberNumber = MemberNumber };
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) => record with { MemberNumber = MemberNumber };
 }
 
 /// <summary>Recognised: a full member as of the day probation ended, with the right to vote from the day the decision was signed.</summary>
@@ -251,10 +251,10 @@ public sealed record BecameOfficial(
         init => OfficialDate = value;
     }
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.State == MemberStates.Probationary, record, "công nhận đảng viên chính thức");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = MemberStates.Official,
@@ -273,10 +273,10 @@ public sealed record StruckOffProbationary(
     [JsonIgnore]
     public override int Headcount => -1;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.State == MemberStates.Probationary, record, "xóa tên đảng viên dự bị");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = MemberStates.StruckOffProbationary,
@@ -288,7 +288,7 @@ public sealed record StruckOffProbationary(
 public sealed record HelperAssigned([property: JsonRequired] PersonId Helper, [property: JsonRequired] DateOnly From)
     : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         record.Id == Helper
             ? $"{record.Name} không thể tự giúp đỡ mình."
             : RefuseUnless(
@@ -297,19 +297,19 @@ public sealed record HelperAssigned([property: JsonRequired] PersonId Helper, [p
                 "phân công người giúp đỡ"
             );
 
-    private protected override MemberRecord Changed(MemberRecord record) => record with { Helper = Helper };
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) => record with { Helper = Helper };
 }
 
 /// <summary>The person now belongs to another cell; clocks and dates are unchanged.</summary>
 public sealed record MovedToCell([property: JsonRequired] OrganisationId Cell, [property: JsonRequired] DateOnly From)
     : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(!MemberStates.HasEnded(record.State), record, "chuyển sinh hoạt");
 
-    private protected override bool Reaches(MemberRecord later, MemberRecord before) => later.Cell == before.Cell;
+    private protected override bool AppliesToLaterPeriod(MemberRecord later, MemberRecord before) => later.Cell == before.Cell;
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             Cell = Cell,
@@ -327,12 +327,12 @@ public sealed record MembershipEnded(
     [JsonIgnore]
     public override int Headcount => -1;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         MemberStates.HasEnded(State) && State != MemberStates.StruckOffProbationary
             ? RefuseUnless(record.IsMember, record, "đưa ra khỏi danh sách đảng viên")
             : $"“{State}” không phải là một cách ra khỏi danh sách đảng viên.";
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = State,

@@ -57,9 +57,9 @@ public static class RecordKinds
         Education = "education",
         Delegate = "delegate";
 
-    private static readonly (string, string, Text) Number =
+    private static readonly (string, string, Text) DecisionNumber =
             ("decisionNo", "text", new("Số quyết định", "Decision number")),
-        Decided = ("decisionDate", "date", new("Ngày quyết định", "Decision date")),
+        DecisionDate = ("decisionDate", "date", new("Ngày quyết định", "Decision date")),
         Year = ("year", "number", new("Năm", "Year")),
         Grade = ("grade", "text", new("Mức", "Grade")),
         Points = ("points", "number", new("Điểm", "Points"));
@@ -78,8 +78,8 @@ public static class RecordKinds
                 Points,
                 ("how", "text", new("Cách xác định", "Method")),
                 ("group", "text", new("Nhóm", "Group")),
-                Number,
-                Decided,
+                DecisionNumber,
+                DecisionDate,
                 ("notRated", "text", new("Lý do không xếp loại", "Reason not rated")),
             ]
         )
@@ -98,7 +98,7 @@ public static class RecordKinds
                 Grade,
                 ("body", "text", new("Tập thể quyết định", "Deciding body")),
                 ("at", "organisation", new("Tổ chức quyết định", "Deciding organisation")),
-                Number,
+                DecisionNumber,
                 ("signedOn", "date", new("Ngày ký", "Signed on")),
                 ("announcedOn", "date", new("Ngày công bố", "Announced on")),
                 ("deliveredOn", "date", new("Ngày giao quyết định", "Delivered on")),
@@ -107,7 +107,7 @@ public static class RecordKinds
         new(
             Award,
             new("Khen thưởng", "Award"),
-            [Year, ("kind", "text", new("Loại", "Type")), ("form", "text", new("Hình thức", "Form")), Number, Decided]
+            [Year, ("kind", "text", new("Loại", "Type")), ("form", "text", new("Hình thức", "Form")), DecisionNumber, DecisionDate]
         ),
         new(
             Congress,
@@ -147,7 +147,7 @@ public static class RecordKinds
             Recount,
             new("Tính lại tuổi Đảng", "Recount of membership years"),
             [
-                Number,
+                DecisionNumber,
                 ("firstDecision", "date", new("Ngày quyết định kết nạp lần đầu", "First admission decision date")),
                 ("monthsOut", "number", new("Số tháng không sinh hoạt", "Months outside Party life")),
                 ("daysOut", "number", new("Số ngày lẻ không sinh hoạt", "Further days outside Party life")),

@@ -57,7 +57,7 @@ public static class RegisterRights
     /// administrators.
     /// </summary>
     /// <param name="concerned">the person whom the proposal is about; nobody decides about themselves</param>
-    public static IReadOnlySet<PersonId> AnswersFor(
+    public static IReadOnlySet<PersonId> FindProposalRecipients(
         OrganisationId cell,
         PersonId concerned,
         OrganisationDirectory directory,

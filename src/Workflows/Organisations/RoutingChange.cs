@@ -20,10 +20,10 @@ public sealed record RoutingChange(
     /// </summary>
     public static ImmutableArray<RoutingChange> Between(
         OrganisationDirectory before,
-        DateOnly on,
+        DateOnly beforeDay,
         OrganisationDirectory after,
-        DateOnly then
-    ) => new RoutingComparison(before, on, after, then).All();
+        DateOnly afterDay
+    ) => new RoutingComparison(before, beforeDay, after, afterDay).FindChanges();
 }
 
 public enum RoutingChangeKind
@@ -61,15 +61,15 @@ internal sealed class RoutingComparison(
     DateOnly then
 )
 {
-    public ImmutableArray<RoutingChange> All() => [.. Places(), .. Posts(), .. Presences(), .. Renames()];
+    public ImmutableArray<RoutingChange> FindChanges() => [.. FindPlaceChanges(), .. FindPostChanges(), .. FindPresenceChanges(), .. FindRenames()];
 
-    private IEnumerable<RoutingChange> Renames() =>
+    private IEnumerable<RoutingChange> FindRenames() =>
         from organisation in after.All
         let former = before.Find(organisation.Id)?.Name
         where former is not null && former != organisation.Name
         select new RoutingChange(RoutingChangeKind.Details, organisation.Id, [], new(former));
 
-    private IEnumerable<RoutingChange> Places()
+    private IEnumerable<RoutingChange> FindPlaceChanges()
     {
         var changed = after
             .All.Where(organisation => before.Find(organisation.Id) is not null && HasAnotherPlace(organisation.Id))
@@ -77,17 +77,17 @@ internal sealed class RoutingComparison(
             .ToHashSet();
         foreach (var id in changed.Order())
             if (!after.AncestorsAt(id, then).Any(changed.Contains))
-                yield return new(RoutingChangeKind.Place, id, [], PlaceWords(id));
+                yield return new(RoutingChangeKind.Place, id, [], DescribePlaceChange(id));
     }
 
     private bool HasAnotherPlace(OrganisationId id) =>
         before.ParentAt(id, on) != after.ParentAt(id, then)
         || before.TypeAt(id, on) != after.TypeAt(id, then)
         || before.SuccessorAt(id, on) != after.SuccessorAt(id, then)
-        || before.IsOutside(id, on) != after.IsOutside(id, then)
+        || before.IsProvinceOutsideSystem(id, on) != after.IsProvinceOutsideSystem(id, then)
         || OrganisationFlags.All.Any(flag => before.HasFlag(id, flag, on) != after.HasFlag(id, flag, then));
 
-    private Text PlaceWords(OrganisationId id)
+    private Text DescribePlaceChange(OrganisationId id)
     {
         var organisation = after.Get(id);
         var type = after.TypeAt(id, then);
@@ -114,7 +114,7 @@ internal sealed class RoutingComparison(
         );
     }
 
-    private IEnumerable<RoutingChange> Posts()
+    private IEnumerable<RoutingChange> FindPostChanges()
     {
         var oldPosts = HoldersOn(before, on);
         var newPosts = HoldersOn(after, then);
@@ -126,7 +126,7 @@ internal sealed class RoutingComparison(
             var newHolders = Sort(newPosts[id]);
             if (oldHolders.SequenceEqual(newHolders))
                 continue;
-            var words = PostWords(oldHolders, newHolders).ToArray();
+            var words = DescribePostChanges(oldHolders, newHolders).ToArray();
             yield return new(
                 RoutingChangeKind.Posts,
                 id,
@@ -163,17 +163,17 @@ internal sealed class RoutingComparison(
                 )
             );
 
-    private IEnumerable<Text> PostWords(PostHolder[] oldHolders, PostHolder[] newHolders)
+    private IEnumerable<Text> DescribePostChanges(PostHolder[] oldHolders, PostHolder[] newHolders)
     {
         foreach (var leaver in oldHolders.ExceptBy(newHolders.Select(holder => holder.Key), holder => holder.Key))
             yield return new(
-                $"Đồng chí {Name(leaver.Person)} thôi giữ chức danh {after.Roles.NameOf(leaver.Role).LowerFirst()}.",
-                $"{Name(leaver.Person)} no longer holds the post of {after.Roles.LabelOf(leaver.Role).En.LowerFirst()}."
+                $"Đồng chí {NameOf(leaver.Person)} thôi giữ chức danh {after.Roles.NameOf(leaver.Role).LowerFirst()}.",
+                $"{NameOf(leaver.Person)} no longer holds the post of {after.Roles.LabelOf(leaver.Role).En.LowerFirst()}."
             );
         foreach (var newcomer in newHolders.ExceptBy(oldHolders.Select(holder => holder.Key), holder => holder.Key))
             yield return new(
-                $"Đồng chí {Name(newcomer.Person)} giữ chức danh {after.Roles.NameOf(newcomer.Role).LowerFirst()}.",
-                $"{Name(newcomer.Person)} holds the post of {after.Roles.LabelOf(newcomer.Role).En.LowerFirst()}."
+                $"Đồng chí {NameOf(newcomer.Person)} giữ chức danh {after.Roles.NameOf(newcomer.Role).LowerFirst()}.",
+                $"{NameOf(newcomer.Person)} holds the post of {after.Roles.LabelOf(newcomer.Role).En.LowerFirst()}."
             );
         foreach (
             var holder in newHolders
@@ -181,24 +181,24 @@ internal sealed class RoutingComparison(
                 .DistinctBy(holder => holder.Person)
         )
             yield return holder.OnPaper
-                ? new($"Đồng chí {Name(holder.Person)} không dùng máy.", $"{Name(holder.Person)} now works on paper.")
+                ? new($"Đồng chí {NameOf(holder.Person)} không dùng máy.", $"{NameOf(holder.Person)} now works on paper.")
                 : new(
-                    $"Đồng chí {Name(holder.Person)} nay dùng máy.",
-                    $"{Name(holder.Person)} no longer works on paper."
+                    $"Đồng chí {NameOf(holder.Person)} nay dùng máy.",
+                    $"{NameOf(holder.Person)} no longer works on paper."
                 );
         foreach (
             var holder in newHolders
                 .IntersectBy(oldHolders.Select(holder => holder.Person), holder => holder.Person)
                 .DistinctBy(holder => holder.Person)
         )
-            if (PresenceWords(holder.Person) is { } words)
+            if (DescribePresenceChange(holder.Person) is { } words)
                 yield return words;
     }
 
-    private IEnumerable<RoutingChange> Presences()
+    private IEnumerable<RoutingChange> FindPresenceChanges()
     {
         foreach (var person in before.AbsentAt(on).Union(after.AbsentAt(then)).Order())
-            if (PresenceWords(person) is { } words)
+            if (DescribePresenceChange(person) is { } words)
                 yield return new(
                     RoutingChangeKind.Presence,
                     null,
@@ -208,7 +208,7 @@ internal sealed class RoutingComparison(
     }
 
     /// <summary>Describes how a person's presence changed: away, back, or with another substitute. Null if nothing changed.</summary>
-    private Text? PresenceWords(PersonId person)
+    private Text? DescribePresenceChange(PersonId person)
     {
         var wasAbsent = before.IsAbsent(person, on);
         var absence = after.AbsenceOf(person, then);
@@ -217,28 +217,28 @@ internal sealed class RoutingComparison(
         return (wasAbsent, absence, oldSubstitute == newSubstitute) switch
         {
             (false, null, _) or (true, not null, true) => null,
-            (true, null, _) => new($"Đồng chí {Name(person)} trở lại làm việc.", $"{Name(person)} is back."),
+            (true, null, _) => new($"Đồng chí {NameOf(person)} trở lại làm việc.", $"{NameOf(person)} is back."),
             (false, { } away, _) when newSubstitute is { } substitute => new(
-                $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}, đồng chí {Name(substitute)} làm thay.",
-                $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}; {Name(substitute)} is "
+                $"Đồng chí {NameOf(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}, đồng chí {NameOf(substitute)} làm thay.",
+                $"{NameOf(person)} is away from {away.From.Print()} to {away.To.Print()}; {NameOf(substitute)} is "
                     + "covering."
             ),
             (false, { } away, _) => new(
-                $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}.",
-                $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}."
+                $"Đồng chí {NameOf(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}.",
+                $"{NameOf(person)} is away from {away.From.Print()} to {away.To.Print()}."
             ),
             _ when newSubstitute is { } other => new(
-                $"Đồng chí {Name(other)} làm thay đồng chí {Name(person)} đang vắng mặt.",
-                $"{Name(other)} is covering for {Name(person)}, who is away."
+                $"Đồng chí {NameOf(other)} làm thay đồng chí {NameOf(person)} đang vắng mặt.",
+                $"{NameOf(other)} is covering for {NameOf(person)}, who is away."
             ),
             _ => new(
-                $"Không còn người làm thay đồng chí {Name(person)} đang vắng mặt.",
-                $"{Name(person)} is away and no longer has cover."
+                $"Không còn người làm thay đồng chí {NameOf(person)} đang vắng mặt.",
+                $"{NameOf(person)} is away and no longer has cover."
             ),
         };
     }
 
-    private string Name(PersonId person) => after.NameOf(person) ?? before.NameOf(person) ?? $"#{person}";
+    private string NameOf(PersonId person) => after.NameOf(person) ?? before.NameOf(person) ?? $"#{person}";
 
     private static Text Join(IReadOnlyCollection<Text> sentences) =>
         new(

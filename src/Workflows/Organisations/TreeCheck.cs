@@ -4,28 +4,28 @@ namespace Procedures.Organisations;
 internal static class TreeCheck
 {
     /// <summary>Returns what would be impossible on some day, or null. A day that already had a problem before is no reason to refuse.</summary>
-    public static Text? FaultOf(OrganisationDirectory directory, ImmutableArray<Organisation> changed)
+    public static Text? FindProblem(OrganisationDirectory directory, ImmutableArray<Organisation> changed)
     {
         var changedById = changed.ToDictionary(organisation => organisation.Id);
-        Organisation? After(OrganisationId id) => changedById.GetValueOrDefault(id) ?? directory.Find(id);
+        Organisation? FindAfterChange(OrganisationId id) => changedById.GetValueOrDefault(id) ?? directory.Find(id);
 
         var children = directory.All.Where(child =>
             child.Parents.Any(row => row.Value is { } parent && changedById.ContainsKey(parent))
         );
         foreach (var id in changed.Concat(children).Select(organisation => organisation.Id).Distinct())
-        foreach (var day in DaysOfChange(id, After).Union(DaysOfChange(id, directory.Find)).Order())
-            if (FaultOn(id, day, After) is { } fault && FaultOn(id, day, directory.Find) is null)
+        foreach (var day in DaysOfChange(id, FindAfterChange).Union(DaysOfChange(id, directory.Find)).Order())
+            if (FindProblemOn(id, day, FindAfterChange) is { } fault && FindProblemOn(id, day, directory.Find) is null)
                 return fault;
         return null;
     }
 
-    public static Text FoundedOn(Organisation organisation) =>
+    public static Text DescribeFounding(Organisation organisation) =>
         new(
             $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
             $"{organisation.NameEn} was established on {organisation.Founded.Print()}."
         );
 
-    public static Text EndedOn(Organisation organisation) =>
+    public static Text DescribeEnd(Organisation organisation) =>
         new(
             $"{organisation.Name} đã kết thúc hoạt động ngày {organisation.Dissolved.Print()}.",
             $"{organisation.NameEn} ceased to operate on {organisation.Dissolved.Print()}."
@@ -56,14 +56,14 @@ internal static class TreeCheck
         return days;
     }
 
-    private static Text? FaultOn(OrganisationId id, DateOnly day, Func<OrganisationId, Organisation?> find)
+    private static Text? FindProblemOn(OrganisationId id, DateOnly day, Func<OrganisationId, Organisation?> find)
     {
         Organisation? ParentOf(Organisation child) => child.Parents.RowAt(day)?.Value is { } above ? find(above) : null;
 
         if (find(id) is not { } organisation || !organisation.Exists(day) || ParentOf(organisation) is not { } parent)
             return null;
         if (day < parent.Founded)
-            return FoundedOn(parent);
+            return DescribeFounding(parent);
         if (!parent.Exists(day) || OrganisationTypes.IsCell(parent.Types.RowAt(day)!.Value))
             return new(
                 $"Ngày {day.Print()}, {organisation.Name} trực thuộc {parent.Name} và sẽ không còn cấp trên hợp lệ.",

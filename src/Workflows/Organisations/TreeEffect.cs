@@ -39,10 +39,10 @@ public abstract record TreeEffect : RegisterEffect
     public OrganisationId? Organisation { get; init; }
 
     /// <summary>Returns why the change is impossible, or null if it is possible.</summary>
-    public abstract Text? Refusal(TreeContext context);
+    public abstract Text? FindRefusal(TreeContext context);
 
     /// <summary>Returns the resulting change of the tree. It refuses nothing, because the checks were made before.</summary>
-    public abstract TreeChange Change(TreeContext context);
+    public abstract TreeChange ComputeChange(TreeContext context);
 
     private protected OrganisationId Place =>
         Organisation ?? throw new InvalidOperationException($"{GetType().Name} does not specify an organisation.");
@@ -65,7 +65,7 @@ public sealed record PostGiven(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Beside { get; init; }
 
-    public override Text? Refusal(TreeContext context)
+    public override Text? FindRefusal(TreeContext context)
     {
         if (Of is null)
             return new("Chưa chọn người nhận chức danh.", "Choose a person for the post.");
@@ -75,12 +75,12 @@ public sealed record PostGiven(
                 : new($"Không có chức danh “{role}”.", $"There is no post “{role}”.");
         if (Body is not { } body || !context.Directory.Bodies.IsKnown(body))
             return new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
-        var sitting = context.Directory.Body(Place, body, From);
+        var seatHolders = context.Directory.Body(Place, body, From);
         return
             !Beyond
             && context.SeatsOf(Place) is { } seats
-            && sitting.Length >= seats
-            && sitting.All(member => member.Person != Of)
+            && seatHolders.Length >= seats
+            && seatHolders.All(member => member.Person != Of)
             ? new(
                 $"Cấp ủy đã đủ {seats} người như đại hội quyết định.",
                 $"The committee is full: its congress approved {Plural.Format(seats, "seat")}."
@@ -88,7 +88,7 @@ public sealed record PostGiven(
             : null;
     }
 
-    public override TreeChange Change(TreeContext context)
+    public override TreeChange ComputeChange(TreeContext context)
     {
         var person = Of!.Value;
         var directory = context.Directory;
@@ -139,12 +139,12 @@ public sealed record PostEnded(
     OrganisationId? Outside = null
 ) : TreeEffect
 {
-    public override Text? Refusal(TreeContext context) =>
+    public override Text? FindRefusal(TreeContext context) =>
         Of is null && (Role is null || Everywhere)
             ? new("Chưa chọn người thôi giữ chức danh.", "Choose the person who is leaving the post.")
             : null;
 
-    public override TreeChange Change(TreeContext context)
+    public override TreeChange ComputeChange(TreeContext context)
     {
         var posts = Everywhere
             ? context.Directory.AllPostsOf(Of!.Value).Where(post => post.Role != Roles.Administrator)
@@ -156,7 +156,7 @@ public sealed record PostEnded(
                 .. posts
                     .Where(post =>
                         (Of is null || post.Person == Of)
-                        && IsLeft(post.Organisation, context)
+                        && IsLeaving(post.Organisation, context)
                         && (Role is null ? Body is null : post.Role == Role)
                         && post.IsOpenAt(From)
                     )
@@ -169,7 +169,7 @@ public sealed record PostEnded(
                     .. seats
                         .Where(seat =>
                             seat.Person == Of
-                            && IsLeft(seat.Organisation, context)
+                            && IsLeaving(seat.Organisation, context)
                             && (Body is null || seat.Body == Body)
                             && seat.IsOpenAt(From)
                         )
@@ -178,7 +178,7 @@ public sealed record PostEnded(
         );
     }
 
-    private bool IsLeft(OrganisationId organisation, TreeContext context) =>
+    private bool IsLeaving(OrganisationId organisation, TreeContext context) =>
         Outside is not { } cell
         || context.Directory.Find(cell) is null
         || !context.Directory.IsWithin(cell, organisation, context.Today);
@@ -201,12 +201,12 @@ public sealed record SeatsSet(
     /// </summary>
     public const string Former = "former";
 
-    public override Text? Refusal(TreeContext context) =>
+    public override Text? FindRefusal(TreeContext context) =>
         context.Directory.Bodies.IsKnown(Body)
             ? null
             : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
 
-    public override TreeChange Change(TreeContext context)
+    public override TreeChange ComputeChange(TreeContext context)
     {
         ImmutableArray<Elected> roster = Rows.IsDefault ? [] : [.. Rows.DistinctBy(seat => seat.Member)];
         var open = context.Directory.SeatsAt(Place).Where(seat => seat.Body == Body && seat.IsOpenAt(From)).ToArray();
@@ -238,8 +238,8 @@ public sealed record SeatsSet(
         DateOnly? electedOn
     )
     {
-        var now = directory.Body(organisation, body, on);
-        var since = electedOn ?? (now.IsEmpty ? (DateOnly?)null : now.Max(seat => seat.From));
+        var currentSeats = directory.Body(organisation, body, on);
+        var since = electedOn ?? (currentSeats.IsEmpty ? (DateOnly?)null : currentSeats.Max(seat => seat.From));
         return since is { } day
             ?
             [

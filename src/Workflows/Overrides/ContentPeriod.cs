@@ -23,22 +23,22 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
     /// left out.
     /// </summary>
     /// <param name="shipped">ordered by first day; a period without a last day ends when the next begins</param>
-    /// <param name="own">the current overrides, ordered by first day</param>
-    public static ImmutableArray<ContentPeriod> Lay(
+    /// <param name="entries">the current overrides, ordered by first day</param>
+    public static ImmutableArray<ContentPeriod> ApplyOverrides(
         ImmutableArray<ContentPeriod> shipped,
-        ImmutableArray<OverrideEntry> own
+        ImmutableArray<OverrideEntry> entries
     )
     {
         // the days on which something begins and the days after something ends; nothing changes between two of them
         var days = shipped
-            .SelectMany(period => new[] { period.From ?? DateOnly.MinValue, After(period.To) })
-            .Concat(own.SelectMany(entry => new[] { entry.From, After(entry.To) }))
+            .SelectMany(period => new[] { period.From ?? DateOnly.MinValue, DayAfter(period.To) })
+            .Concat(entries.SelectMany(entry => new[] { entry.From, DayAfter(entry.To) }))
             .Where(day => day != DateOnly.MaxValue)
             .Distinct()
             .Order()
             .ToArray();
         var result = new List<(ContentPeriod Source, ContentPeriod Shown)>();
-        var overrides = own.Where(entry => entry.Content is not null)
+        var periodsByEntryNumber = entries.Where(entry => entry.Content is not null)
             .ToDictionary(
                 entry => entry.Number,
                 entry => new ContentPeriod(entry.From, entry.To, entry.Content!.Value)
@@ -50,7 +50,7 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
             );
         for (var i = 0; i < days.Length; i++)
         {
-            if (On(days[i]) is not { } source)
+            if (FindPeriodOn(days[i]) is not { } source)
                 continue;
             DateOnly? until = i + 1 < days.Length ? days[i + 1].AddDays(-1) : null;
             if (
@@ -64,12 +64,12 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
         }
         return [.. result.Select(period => period.Shown)];
 
-        ContentPeriod? On(DateOnly day) =>
-            own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? overrides[entry.Number]
+        ContentPeriod? FindPeriodOn(DateOnly day) =>
+            entries.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? periodsByEntryNumber[entry.Number]
             : shipped.LastOrDefault(candidate => !(day < candidate.From)) is { } period && period.Covers(day) ? period
             : null;
     }
 
-    private static DateOnly After(DateOnly? day) =>
+    private static DateOnly DayAfter(DateOnly? day) =>
         day is { } last && last < DateOnly.MaxValue ? last.AddDays(1) : DateOnly.MaxValue;
 }

@@ -13,24 +13,24 @@ public sealed record OverridableItem(
 )
 {
     /// <summary>The periods that result from the shipped content and the overrides, oldest first.</summary>
-    public ImmutableArray<ContentPeriod> Laid { get; } = ContentPeriod.Lay(Shipped, Standing);
+    public ImmutableArray<ContentPeriod> Laid { get; } = ContentPeriod.ApplyOverrides(Shipped, Standing);
 
     /// <summary>Returns the period that applies on a day, or null.</summary>
     public ContentPeriod? On(DateOnly day) => Laid.FirstOrDefault(period => period.Covers(day));
 
     /// <summary>Returns the period to show in a list: the current one, else the next one, else the last one.</summary>
-    public ContentPeriod Shown(DateOnly today) =>
+    public ContentPeriod PeriodToShow(DateOnly today) =>
         On(today) ?? Laid.FirstOrDefault(period => period.From > today) ?? Laid[^1];
 
     /// <summary>
     /// Returns the first day of the next period after a day. A new entry from that day would end there. Null if no
     /// period begins later.
     /// </summary>
-    public DateOnly? NextAfter(DateOnly from) =>
+    public DateOnly? NextPeriodStartAfter(DateOnly from) =>
         Laid.Select(period => period.From).FirstOrDefault(begins => begins > from);
 
     /// <summary>Returns the office's entry that applies today or later, or null.</summary>
-    public OverrideEntry? Own(DateOnly today) =>
+    public OverrideEntry? FindActiveOverride(DateOnly today) =>
         Standing
             .Where(entry =>
                 entry.Content is not null
@@ -45,18 +45,18 @@ public sealed record OverridableItem(
             : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(period => ToJson(period))]));
 
     /// <summary>Checks whether the shipped content has changed since the office entered its override. English wording does not count.</summary>
-    public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !AreEqual(entry.Over, ShippedAsJson);
+    public bool HasShippedChangedSinceOverride(DateOnly today) => FindActiveOverride(today) is { } entry && !AreEqual(entry.Over, ShippedAsJson);
 
     /// <summary>Returns the shipped content as it was when the override was entered.</summary>
-    public static ImmutableArray<ContentPeriod> Remembered(OverrideEntry entry) =>
+    public static ImmutableArray<ContentPeriod> ReadShippedAtEntry(OverrideEntry entry) =>
         entry.Over is not { ValueKind: JsonValueKind.Array } over
             ? []
             :
             [
                 .. over.EnumerateArray()
                     .Select(element => new ContentPeriod(
-                        Day(element, "from"),
-                        Day(element, "to"),
+                        ReadDay(element, "from"),
+                        ReadDay(element, "to"),
                         element.GetProperty("content")
                     )
                     {
@@ -78,7 +78,7 @@ public sealed record OverridableItem(
             ["state"] = JsonSerializer.SerializeToNode(period.State, RuleJson.Strict),
         };
 
-    private static DateOnly? Day(JsonElement element, string name) =>
+    private static DateOnly? ReadDay(JsonElement element, string name) =>
         element.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
 
     private static bool AreEqual(JsonElement? a, JsonElement? b) =>
@@ -99,7 +99,7 @@ public sealed record OverridableItem(
 
     /// <summary>Returns the item, or null if it is neither shipped nor entered by the office.</summary>
     public static OverridableItem? Find(OverrideKind kind, string key, Shipped shipped, OverrideSet overrides) =>
-        new OverridableItem(kind, key, shipped.Read(kind).GetValueOrDefault(key, []), overrides.Standing(kind.Id, key))
+        new OverridableItem(kind, key, shipped.Read(kind).GetValueOrDefault(key, []), overrides.CurrentEntriesOf(kind.Id, key))
             is { Laid.IsEmpty: false } item
             ? item
             : null;

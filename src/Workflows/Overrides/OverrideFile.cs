@@ -36,7 +36,7 @@ public static class OverrideFile
     {
         var current = overrides.Entries.Where(entry =>
             entry.Kind != UploadedEdition.Kind
-            && overrides.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number)
+            && overrides.CurrentEntriesOf(entry.Kind, entry.Key).Any(other => other.Number == entry.Number)
         );
         var entries = current.Select(entry => new Entry(
             entry.Kind,
@@ -62,7 +62,7 @@ public static class OverrideFile
             if (kind.ReadFile(name, text) is not { } items)
                 continue;
             var inOrder = items.OrderBy(item => item.Key, StringComparer.Ordinal);
-            return [.. inOrder.SelectMany(item => EditedStretches(kind, item.Key, item.Value, context))];
+            return [.. inOrder.SelectMany(item => ProposeEditedPeriods(kind, item.Key, item.Value, context))];
         }
         throw new FormatException("this file type is not supported");
     }
@@ -97,7 +97,7 @@ public static class OverrideFile
         };
 
     /// <summary>Returns the periods of a shipped file that were edited by hand.</summary>
-    private static IEnumerable<ProposedOverride> EditedStretches(
+    private static IEnumerable<ProposedOverride> ProposeEditedPeriods(
         OverrideKind kind,
         string key,
         ImmutableArray<ContentPeriod> written,
@@ -135,24 +135,24 @@ public static class OverrideFile
     {
         if (written.ValueKind != JsonValueKind.Object || shipped.ValueKind != JsonValueKind.Object)
             return written;
-        var whole = JsonObject.Create(shipped)!;
+        var merged = JsonObject.Create(shipped)!;
         foreach (var property in written.EnumerateObject())
-            whole[property.Name] = JsonNode.Parse(property.Value.GetRawText());
-        return JsonSerializer.SerializeToElement(whole);
+            merged[property.Name] = JsonNode.Parse(property.Value.GetRawText());
+        return JsonSerializer.SerializeToElement(merged);
     }
 
     private static ProposedOverride Validate(ProposedOverride proposal, OverrideContext context)
     {
-        if (FaultOf(proposal, context) is { } fault)
+        if (FindError(proposal, context) is { } fault)
             return proposal with { Fault = fault };
         var current = context
-            .Layer.Standing(proposal.Kind, proposal.Key)
+            .Layer.CurrentEntriesOf(proposal.Kind, proposal.Key)
             .FirstOrDefault(entry => entry.From == proposal.From);
         var isKnown = current is not null && IsSameEntry(current, proposal);
         return proposal with { IsKnown = isKnown, Replaces = isKnown ? null : current };
     }
 
-    private static Text? FaultOf(ProposedOverride proposal, OverrideContext context)
+    private static Text? FindError(ProposedOverride proposal, OverrideContext context)
     {
         if (OverrideKinds.Find(proposal.Kind) is not { } kind)
             return new Text(
@@ -162,7 +162,7 @@ public static class OverrideFile
         if (proposal.To < proposal.From)
             return new Text("Ngày cuối ở trước ngày đầu.", "The end date cannot be before the start date.");
         if (proposal.Content is { } content)
-            return kind.Fault(proposal.Key, content, context);
+            return kind.FindContentError(proposal.Key, content, context);
         return context.Find(kind, proposal.Key) is null ? new Text("Ở đây không có mục này.", "Item not found.") : null;
     }
 

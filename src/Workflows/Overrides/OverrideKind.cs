@@ -29,22 +29,22 @@ public abstract class OverrideKind
     public virtual bool HasBasis => true;
 
     /// <summary>Returns the shipped items by key, each with its periods ordered by first day.</summary>
-    public abstract IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files);
+    public abstract IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files);
 
     /// <summary>Returns an item's name for the list.</summary>
     public abstract Text NameOf(string key, JsonElement content);
 
     /// <summary>Describes an item's content in words.</summary>
-    public abstract Text Words(string key, JsonElement content, OverrideContext context);
+    public abstract Text DescribeContent(string key, JsonElement content, OverrideContext context);
 
     /// <summary>Describes an item in two or three words, for the list. Null if it has no short form.</summary>
-    public virtual Text? Short(string key, JsonElement content) => null;
+    public virtual Text? DescribeBriefly(string key, JsonElement content) => null;
 
     /// <summary>Returns a long text by which two versions are compared line by line. Null if the description is enough.</summary>
     public virtual string? LongText(JsonElement content) => null;
 
     /// <summary>Says how two versions differ, where their descriptions may not show it.</summary>
-    public virtual IEnumerable<Text> Changes(
+    public virtual IEnumerable<Text> DescribeChanges(
         string key,
         JsonElement before,
         JsonElement after,
@@ -61,34 +61,34 @@ public abstract class OverrideKind
     public virtual bool TellsRows => false;
 
     /// <summary>Returns the fields of an item's form. They may use all field types of steps, including rows and conditions.</summary>
-    /// <param name="now">the content on the first day of the change; null: the item is new</param>
-    public abstract ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context);
+    /// <param name="currentContent">the content on the first day of the change; null: the item is new</param>
+    public abstract ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context);
 
     /// <summary>Returns the initial values of the form.</summary>
-    public abstract JsonObject Fill(string key, JsonElement now, OverrideContext context);
+    public abstract JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context);
 
     /// <summary>
     /// Converts the form's input to content. Types and required fields are already checked. Inconsistent input gives an error at its field.
     /// </summary>
-    public abstract OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context);
+    public abstract OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context);
 
     /// <summary>The key of a new item, from what was typed.</summary>
     public virtual string KeyOf(JsonElement typed) =>
         throw new NotSupportedException($"items of type {Id} cannot be created");
 
     /// <summary>Validates content that did not come from the form. Returns the error, or null if it is valid.</summary>
-    public abstract Text? Fault(string key, JsonElement content, OverrideContext context);
+    public abstract Text? FindContentError(string key, JsonElement content, OverrideContext context);
 
     /// <summary>Returns the places where a workflow uses the item.</summary>
-    public abstract IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key);
+    public abstract IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key);
 
     /// <summary>Returns the id of the rule that running deadlines may be counted by. Null if no deadline depends on the item.</summary>
-    public virtual string? CountsBy(string key) => null;
+    public virtual string? DeadlineRuleOf(string key) => null;
 
     /// <summary>Describes what changes for the cases of an organisation. Null if nothing changes, or if the change is the same for all.</summary>
     /// <param name="before">the context without the change</param>
     /// <param name="after">the context with the change</param>
-    public virtual Text? ChangeFor(
+    public virtual Text? DescribeChangeFor(
         OrganisationId organisation,
         string key,
         DateOnly on,
@@ -107,7 +107,7 @@ public abstract class OverrideKind
 /// <summary>The content read from an override's form, or its errors.</summary>
 public sealed record OverrideContent(JsonElement? Content, ImmutableArray<FieldError> Errors)
 {
-    public static OverrideContent Wrong(string path, string vi, string en) =>
+    public static OverrideContent Invalid(string path, string vi, string en) =>
         new(null, [new FieldError(path, new(vi, en))]);
 }
 

@@ -5,12 +5,12 @@ public sealed class OverrideSet
 {
     public static readonly OverrideSet Empty = new([]);
 
-    private readonly ImmutableDictionary<(string Kind, string Key), ImmutableArray<OverrideEntry>> current;
+    private readonly ImmutableDictionary<(string Kind, string Key), ImmutableArray<OverrideEntry>> currentEntriesByItem;
 
     private OverrideSet(ImmutableArray<OverrideEntry> entries)
     {
         Entries = entries;
-        current = entries
+        currentEntriesByItem = entries
             .GroupBy(entry => (entry.Kind, entry.Key))
             .ToImmutableDictionary(
                 group => group.Key,
@@ -37,15 +37,15 @@ public sealed class OverrideSet
 
     /// <summary>Returns the keys of a kind that have entries.</summary>
     public IEnumerable<string> Keys(string kind) =>
-        current.Keys.Where(key => key.Kind == kind).Select(key => key.Key).Order(StringComparer.Ordinal);
+        currentEntriesByItem.Keys.Where(key => key.Kind == kind).Select(key => key.Key).Order(StringComparer.Ordinal);
 
     /// <summary>Returns an item's entries by first day, without those that a later entry for the same day replaced.</summary>
-    public ImmutableArray<OverrideEntry> Standing(string kind, string key) =>
-        current.GetValueOrDefault((kind, key), []);
+    public ImmutableArray<OverrideEntry> CurrentEntriesOf(string kind, string key) =>
+        currentEntriesByItem.GetValueOrDefault((kind, key), []);
 
     /// <summary>Returns the override of an item on a day: the covering entry that began last. Null if the shipped content applies.</summary>
     public OverrideEntry? Find(string kind, string key, DateOnly on) =>
-        current.TryGetValue((kind, key), out var entries)
+        currentEntriesByItem.TryGetValue((kind, key), out var entries)
         && entries.LastOrDefault(entry => entry.Covers(on)) is { Content: not null } entry
             ? entry
             : null;

@@ -44,22 +44,22 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 
     /// <summary>The items of a kind by key, read once.</summary>
     public IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Read(OverrideKind kind) =>
-        itemsByKind.GetOrAdd(kind, key => key.Shipped(this));
+        itemsByKind.GetOrAdd(kind, key => key.ReadShippedItems(this));
 
     /// <summary>The files of a folder by name, without their extension.</summary>
-    public IEnumerable<(string Name, string Text)> ReadFolder(string folder, string ending) =>
-        ReadFolder(Files, folder, ending);
+    public IEnumerable<(string Name, string Text)> ReadFolder(string folder, string extension) =>
+        ReadFolder(Files, folder, extension);
 
     private static IEnumerable<(string Name, string Text)> ReadFolder(
         IReadOnlyDictionary<string, string> files,
         string folder,
-        string ending
+        string extension
     ) =>
         files
             .Where(file =>
                 file.Key.StartsWith(folder + "/", StringComparison.Ordinal)
-                && file.Key.EndsWith(ending, StringComparison.Ordinal)
+                && file.Key.EndsWith(extension, StringComparison.Ordinal)
             )
             .OrderBy(file => file.Key, StringComparer.Ordinal)
-            .Select(file => (file.Key[(folder.Length + 1)..^ending.Length], file.Value));
+            .Select(file => (file.Key[(folder.Length + 1)..^extension.Length], file.Value));
 }

@@ -17,7 +17,7 @@ public static class StandaloneForm
         );
 
     /// <summary>Checks whether a field is shown, given the current input.</summary>
-    public static bool Shows(Field field, ImmutableArray<Field> fields, JsonElement? typed) =>
+    public static bool IsShown(Field field, ImmutableArray<Field> fields, JsonElement? typed) =>
         field.ShownWhen?.Holds(
             new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, EmptyContext.Instance)
             {

@@ -10,7 +10,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>
     public string Format(string series) =>
-        PaperNumbers.Written(Serial, series) is var written && Letter.Length == 0
+        PaperNumbers.Format(Serial, series) is var written && Letter.Length == 0
             ? written
             : written.Insert(written.TakeWhile(char.IsAsciiDigit).Count(), Letter);
 
@@ -35,7 +35,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
                     numbers.Add(new(serial));
             }
             else if (
-                SingleNumber().Match(PaperNumbers.Plain(part, series)) is { Success: true } match
+                SingleNumber().Match(PaperNumbers.Normalize(part, series)) is { Success: true } match
                 && PaperNumbers.SerialOf(match.Value) is > 0 and var serial
             )
                 numbers.Add(new(serial, match.Groups["letter"].Value.ToLowerInvariant()));
@@ -68,7 +68,7 @@ public readonly record struct NumberRange(int First, int Last)
     /// <summary>Formats a list of ranges: "14, 19–21".</summary>
     public static string Written(IEnumerable<NumberRange> ranges) => string.Join(", ", ranges);
 
-    public static ImmutableArray<NumberRange> List(IEnumerable<int> serials)
+    public static ImmutableArray<NumberRange> FromSerials(IEnumerable<int> serials)
     {
         var ranges = ImmutableArray.CreateBuilder<NumberRange>();
         foreach (var serial in serials.Distinct().Order())

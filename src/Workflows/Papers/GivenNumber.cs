@@ -19,11 +19,11 @@ public sealed record GivenNumber(string Number, DateOnly Date)
     public bool IsOfLapsedPaper { get; init; }
 
     /// <summary>Why the book cannot record the number; null if it can.</summary>
-    internal Text? ErrorIn(PaperBook book, Facts facts)
+    internal Text? FindErrorIn(PaperBook book, Facts facts)
     {
         if (PaperNumbers.SerialOf(Number) == 0 || Number.Length > MaxLength)
         {
-            var example = PaperNumbers.Written(12, book.Series);
+            var example = PaperNumbers.Format(12, book.Series);
             return new(
                 $"Đề nghị ghi số như trên văn bản, ví dụ {example}.",
                 $"Enter the number shown on the paper, e.g. {example}."

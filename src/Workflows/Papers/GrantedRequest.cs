@@ -15,38 +15,38 @@ internal static class GrantedRequest
     public static PaperField FieldOf(Definition definition, PrintedPaper paper)
     {
         var subject = definition.SubjectKind == Subject.OrganisationKind ? "Tổ chức" : "Họ và tên";
-        var request = definition.FirstHumanStep();
+        var requestStep = definition.FirstHumanStep();
         var forms = definition
-            .HumanSteps.OrderBy(step => step.Id != request?.Id)
-            .Select(step => FormOf(step, FieldsAt(step)));
+            .HumanSteps.OrderBy(step => step.Id != requestStep?.Id)
+            .Select(step => FormMarkup(step, PrintedFieldsOf(step)));
         return new(Path, new("Nội dung được đồng ý", "What is granted"), CommonFields.Case)
         {
             Table = Line(subject, "subject.name") + string.Concat(forms),
         };
 
-        IEnumerable<Field> FieldsAt(HumanStep step)
+        IEnumerable<Field> PrintedFieldsOf(HumanStep step)
         {
             var typed = step
-                .Fields.ExceptBy(step.BuiltInFields.Select(own => own.Id), field => field.Id)
+                .Fields.ExceptBy(step.BuiltInFields.Select(builtIn => builtIn.Id), field => field.Id)
                 .Where(field => IsPrinted(field, definition))
-                .Where(field => PaperWords.Knows(definition, paper, new($"{step.Id}.{field.Id}", [])));
-            if (step.Id == request?.Id)
+                .Where(field => PaperWords.IsKnownPath(definition, paper, new($"{step.Id}.{field.Id}", [])));
+            if (step.Id == requestStep?.Id)
                 return typed;
             var setsAmounts = step.Decides || step is Vote || paper.Of.Contains(step.Id);
             return setsAmounts ? typed.Where(field => field.HoldsMoney()) : [];
         }
 
         // After a return, the values of a step count as granted only if the case has passed that step again.
-        string FormOf(HumanStep step, IEnumerable<Field> fields) =>
-            Block("unless", $"{step.Id}.{PaperWords.IsLapsed}", string.Concat(fields.Select(field => Of(step, field))));
+        string FormMarkup(HumanStep step, IEnumerable<Field> fields) =>
+            Block("unless", $"{step.Id}.{PaperWords.LapsedFlag}", string.Concat(fields.Select(field => FieldMarkup(step, field))));
 
-        string Of(HumanStep step, Field field)
+        string FieldMarkup(HumanStep step, Field field)
         {
             var path = $"{step.Id}.{field.Id}";
             if (field.Type != FieldType.Repeat)
                 return Block("if", path, Line(field.Label.Vi, path));
             var table = field with { Fields = [.. field.Fields.Where(column => IsPrinted(column, definition))] };
-            var title = $"<p>- {PaperWording.Escaped(field.Label.Vi)}:</p>";
+            var title = $"<p>- {PaperWording.Escape(field.Label.Vi)}:</p>";
             return Block("if", path, title + PaperTables.MarkupOf(path, table));
         }
     }
@@ -59,8 +59,8 @@ internal static class GrantedRequest
     }
 
     private static string Line(string label, string path) =>
-        $"<p>- {PaperWording.Escaped(label)}: <span class=\"words\">{PaperTables.Mark(path)}</span></p>";
+        $"<p>- {PaperWording.Escape(label)}: <span class=\"words\">{PaperTables.HandlebarsTag(path)}</span></p>";
 
     private static string Block(string kind, string path, string content) =>
-        content.Length == 0 ? "" : PaperTables.Mark($"#{kind} {path}") + content + PaperTables.Mark($"/{kind}");
+        content.Length == 0 ? "" : PaperTables.HandlebarsTag($"#{kind} {path}") + content + PaperTables.HandlebarsTag($"/{kind}");
 }

@@ -8,18 +8,18 @@ public readonly record struct PaperBook(OrganisationId Issuer, string Series, in
     private const int SmallestDateNumber = 10_000_000;
 
     /// <summary>Returns the <see cref="Begins"/> value of the book in use on a date.</summary>
-    /// <param name="begun">the newest book that holds numbers on or before that day; null if there is none</param>
-    /// <param name="term">first day of the committee's term, as far as the register knows it</param>
-    public static int On(DateOnly day, int? begun, DateOnly? term)
+    /// <param name="newestBookBegins">the newest book that holds numbers on or before that day; null if there is none</param>
+    /// <param name="termStart">first day of the committee's term, as far as the register knows it</param>
+    public static int BeginsOfBookInUse(DateOnly day, int? newestBookBegins, DateOnly? termStart)
     {
-        var currentTerm = term is { } first && first <= day ? ForTerm(first) : 0;
-        if (begun >= SmallestDateNumber)
-            return Math.Max(begun.Value, currentTerm);
+        var currentTerm = termStart is { } first && first <= day ? BeginsForTerm(first) : 0;
+        if (newestBookBegins >= SmallestDateNumber)
+            return Math.Max(newestBookBegins.Value, currentTerm);
         // an office that numbers by year keeps doing that until it enters the next number of its term's book
-        return begun is null && currentTerm > 0 ? currentTerm : day.Year;
+        return newestBookBegins is null && currentTerm > 0 ? currentTerm : day.Year;
     }
 
-    public static int ForTerm(DateOnly term) =>
+    public static int BeginsForTerm(DateOnly term) =>
         int.Parse(term.ToString("yyyyMMdd", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     public bool IsOfTerm => Begins >= SmallestDateNumber;

@@ -24,13 +24,13 @@ public sealed record PaperField(string Path, Text Label, Text Group)
     internal string? Table { get; init; }
 
     /// <summary>The Handlebars markup that is inserted when the field is chosen.</summary>
-    public string Mark => Table ?? Inline;
+    public string Mark => Table ?? InlineMarkup;
 
     /// <summary>Creates a flag whose label states its condition.</summary>
     internal static PaperField CreateFlag(string path, Text condition, Text group) =>
         new(path, new($"Khi {condition.Vi}", $"If {condition.En}"), group) { IsAsked = true, Condition = condition };
 
-    private string Inline =>
+    private string InlineMarkup =>
         IsAsked ? $"{{{{#if {Path}}}}}…{{{{/if}}}}"
         : Columns.IsEmpty ? $"{{{{{Path}}}}}"
         : $"{{{{#each {Path}}}}}<p>- {string.Join(", ", Columns.Where(column => column is { IsAsked: false, Columns.IsEmpty: true }).Select(column => column.Mark))}</p>{{{{/each}}}}";

@@ -31,7 +31,7 @@ public sealed class PaperFields
             .. offered
                 .Where(field =>
                     uses.All(use =>
-                        PaperWords.Knows(
+                        PaperWords.IsKnownPath(
                             use.Definition,
                             use.Paper,
                             new TemplatePlace(field.Path, [], !field.Columns.IsEmpty)
@@ -56,7 +56,7 @@ public sealed class PaperFields
 
     private ImmutableArray<PaperField> Build(PrintedPaper paper)
     {
-        var ownStepGroup = new Text("Bước lập văn bản này", "Issuing step");
+        var issuingStepGroup = new Text("Bước lập văn bản này", "Issuing step");
         var steps = definition
             .HumanSteps.OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y)
             .ToArray();
@@ -65,18 +65,18 @@ public sealed class PaperFields
             .. CommonFields.All,
             .. paper.Wording is null ? [] : new[] { GrantedRequest.FieldOf(definition, paper) },
             .. paper.List ? CommonFields.OfList : [],
-            .. All(
+            .. ListForFormAndStep(
                 "step.",
                 FormOf(paper.Of[0]),
                 definition.Nodes.GetValueOrDefault(paper.Of[0]) as HumanStep,
-                ownStepGroup
+                issuingStepGroup
             ),
             .. paper.Rows is { } rows && FormOf(paper.Of[0]).FirstOrDefault(field => field.Id == rows) is { } repeat
                 ? ListForForm("row.", repeat.Fields, new("Dòng của văn bản này", "Row for this paper"))
                 : [],
             .. steps
                 .Where(step => !paper.Of.Contains(step.Id))
-                .SelectMany(step => All($"{step.Id}.", step.Fields, step, step.Label)),
+                .SelectMany(step => ListForFormAndStep($"{step.Id}.", step.Fields, step, step.Label)),
             .. definition
                 .Interrupts.Where(interrupt => interrupt.Id != paper.Of[0])
                 .SelectMany(interrupt =>
@@ -86,7 +86,7 @@ public sealed class PaperFields
                 PaperField.CreateFlag(
                     $"from.{step.Id}",
                     new($"hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"the case came from “{step.Label.En}”"),
-                    ownStepGroup
+                    issuingStepGroup
                 )
             ),
         ];
@@ -106,7 +106,7 @@ public sealed class PaperFields
     private ImmutableArray<Field> FormOf(string step) => Checks.NamedField.FormOf(definition, step);
 
     /// <summary>Lists the fields of a step's form and result. Fields with the same label are distinguished by the part they are typed in.</summary>
-    private IEnumerable<PaperField> All(string prefix, ImmutableArray<Field> form, HumanStep? step, Text group)
+    private IEnumerable<PaperField> ListForFormAndStep(string prefix, ImmutableArray<Field> form, HumanStep? step, Text group)
     {
         PaperField[] all = [.. ListForForm(prefix, form, group), .. ListForStep(prefix, step, group)];
         var ambiguous = all.GroupBy(field => field.Label.Vi)
@@ -115,7 +115,7 @@ public sealed class PaperFields
             .ToHashSet();
         return all.Select(field =>
             ambiguous.Contains(field)
-            && step?.Parts.FirstOrDefault(part => part.Fields.Any(own => field.Path == prefix + own.Id)) is { } part
+            && step?.Parts.FirstOrDefault(part => part.Fields.Any(partField => field.Path == prefix + partField.Id)) is { } part
                 ? field with
                 {
                     Label = new(
@@ -147,26 +147,26 @@ public sealed class PaperFields
                 return [new(path, field.Label, group), FlagField($"{path}-yes", field.Label, new("có", "yes"), group)];
             case FieldType.Organisation when field.OptionsFrom?.Split('.') is not [_, _]:
                 var committee = NestedLabel(field.Label, new("tên cấp ủy", "its committee"));
-                return [new(path, field.Label, group), new(path + PaperWords.Committee, committee, group)];
+                return [new(path, field.Label, group), new(path + PaperWords.CommitteeSuffix, committee, group)];
             default:
                 // if the user chooses one of an earlier step's rows, the fields of that row are offered too
-                var chosen = field.OptionsFrom?.Split('.') is [var step, var repeat]
+                var rowFields = field.OptionsFrom?.Split('.') is [var step, var repeat]
                     ? FormOf(step).FirstOrDefault(other => other.Id == repeat)?.Fields ?? []
                     : [];
-                chosen =
+                rowFields =
                 [
-                    .. chosen
+                    .. rowFields
                         .Where(rowField => rowField.Type != FieldType.Repeat)
                         .Select(rowField => rowField with { OptionsFrom = null }),
                 ];
                 var options = RuleChoices.RuleOf(field.OptionsFrom) is { } rule
-                    ? RuleChoices.List(Latest(rule))
+                    ? RuleChoices.List(LatestRuleValue(rule))
                     : field.Options;
                 return
                 [
                     new(path, field.Label, group),
                     .. options.Select(option => FlagField($"{path}-{option.Id}", field.Label, option.Label, group)),
-                    .. ListForForm($"{path}.", chosen, group)
+                    .. ListForForm($"{path}.", rowFields, group)
                         .Select(rowField => rowField with { Label = NestedLabel(field.Label, rowField.Label) }),
                 ];
         }
@@ -175,7 +175,7 @@ public sealed class PaperFields
     private IEnumerable<PaperField> ListForRepeat(string path, Field field, Text group)
     {
         var tableLabel = NestedLabel(field.Label, new("in thành bảng", "as a table"));
-        yield return new(path + PaperWords.AsTable, tableLabel, group) { Table = PaperTables.MarkupOf(path, field) };
+        yield return new(path + PaperWords.AsTableSuffix, tableLabel, group) { Table = PaperTables.MarkupOf(path, field) };
         var rows = new PaperField(path, field.Label, group) { Columns = [.. ListForForm("", field.Fields, group)] };
         yield return rows;
         if (field.Fields.Any(column => column.Type == FieldType.Member))
@@ -183,7 +183,7 @@ public sealed class PaperFields
             Text sortedLabel = new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, sorted by name");
             yield return rows with
             {
-                Path = path + PaperWords.ByName,
+                Path = path + PaperWords.ByNameSuffix,
                 Label = sortedLabel,
             };
         }
@@ -203,7 +203,7 @@ public sealed class PaperFields
             figures,
             figures with
             {
-                Path = path + PaperWords.InWords,
+                Path = path + PaperWords.InWordsSuffix,
                 Label = new($"{label.Vi}, bằng chữ", $"{label.En}, in words"),
             },
         ];
@@ -212,8 +212,8 @@ public sealed class PaperFields
     private IEnumerable<PaperField> ListForScores(string path, Field field, Text group)
     {
         var grade = new Text("mức", "grade");
-        var criteria = Latest(field.Scores!.Criteria)?.Content as CriteriaRule;
-        var bands = field.Scores.Bands is { } rule ? Latest(rule)?.Content as BandsRule : null;
+        var criteria = LatestRuleValue(field.Scores!.Criteria)?.Content as CriteriaRule;
+        var bands = field.Scores.Bands is { } rule ? LatestRuleValue(rule)?.Content as BandsRule : null;
         yield return Part(Scores.Sum, new("tổng điểm", "total score"));
         foreach (var criteriaGroup in criteria?.InOrder ?? [])
             yield return Part($"{Scores.Group}.{criteriaGroup.Id}", criteriaGroup.Name);
@@ -226,7 +226,7 @@ public sealed class PaperFields
             Columns = [new(Scores.Grade, grade, group), new("why", new("Lý do", "Reason"), group)],
         };
         foreach (var band in bands?.Bands ?? [])
-            yield return Flag($"{Scores.Shut}.{band.Id}", new($"không được xếp {band.Vi}", $"not eligible: {band.En}"));
+            yield return Flag($"{Scores.BarredPath}.{band.Id}", new($"không được xếp {band.Vi}", $"not eligible: {band.En}"));
 
         PaperField Part(string name, Text label) => new($"{path}.{name}", NestedLabel(field.Label, label), group);
         PaperField Flag(string name, Text label) => Part(name, label) with { IsAsked = true };
@@ -239,12 +239,12 @@ public sealed class PaperFields
             :
             [
                 .. step
-                    .MergeFields.Where(word => !word.Path.Contains('*', StringComparison.Ordinal))
-                    .Select(word => new PaperField(prefix + word.Path, word.Label, group)
+                    .MergeFields.Where(mergeField => !mergeField.Path.Contains('*', StringComparison.Ordinal))
+                    .Select(mergeField => new PaperField(prefix + mergeField.Path, mergeField.Label, group)
                     {
-                        IsAsked = word.Type == RecordPath.YesNo,
-                        Condition = word.Type == RecordPath.YesNo ? DayNames.InSentence(word.Label) : null,
-                        Columns = [.. word.Columns.Select(column => ListForColumn(column, group))],
+                        IsAsked = mergeField.Type == RecordPath.YesNo,
+                        Condition = mergeField.Type == RecordPath.YesNo ? DayNames.InSentence(mergeField.Label) : null,
+                        Columns = [.. mergeField.Columns.Select(column => FieldForColumn(column, group))],
                     }),
                 new(prefix + "comment", new("Ý kiến ghi kèm kết quả", "Comment on the outcome"), group),
                 new(prefix + "outcome", new("Kết quả của bước", "Step outcome"), group),
@@ -260,10 +260,10 @@ public sealed class PaperFields
                 ),
             ];
 
-    private static PaperField ListForColumn(RecordPath column, Text group) =>
+    private static PaperField FieldForColumn(RecordPath column, Text group) =>
         new(column.Path, column.Label, group) { IsAsked = column.Type == RecordPath.YesNo };
 
-    private RuleValue? Latest(string rule) => rules?.All.LastOrDefault(value => value.Id == rule);
+    private RuleValue? LatestRuleValue(string rule) => rules?.All.LastOrDefault(value => value.Id == rule);
 
     private static Text NestedLabel(Text field, Text part) =>
         new($"{field.Vi}: {MidSentence(part.Vi)}", $"{field.En}: {MidSentence(part.En)}");

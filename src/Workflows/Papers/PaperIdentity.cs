@@ -63,13 +63,13 @@ public static class PaperIdentity
     /// rules.
     /// </summary>
     /// <param name="series">the series in which the paper is issued</param>
-    public static bool TakesNumber(string series, RuleBook rules, DateOnly on)
+    public static bool HasRoomForNumber(string series, RuleBook rules, DateOnly on)
     {
         var symbol = PaperSeries.SymbolOf(series);
         if (symbol == PaperSeries.Congress)
             return true;
-        var ofMinutes = symbol == PaperSeries.Cell ? CellMinutesRule : CommitteeMinutesRule;
-        var rule = series.Split('/')[0] == Minutes ? ofMinutes : OtherPapersRule;
+        var minutesRule = symbol == PaperSeries.Cell ? CellMinutesRule : CommitteeMinutesRule;
+        var rule = series.Split('/')[0] == Minutes ? minutesRule : OtherPapersRule;
         return !rules.TryAt(rule, on, out var choice) || choice.On;
     }
 
@@ -104,5 +104,5 @@ public static class PaperIdentity
 
     /// <summary>An inspection commission numbers its papers in its own book.</summary>
     internal static string SeriesOfBody(string named, string? body) =>
-        body == Bodies.InspectionCommission ? PaperSeries.OfCommission(named) : named;
+        body == Bodies.InspectionCommission ? PaperSeries.ToCommissionSeries(named) : named;
 }

@@ -21,9 +21,9 @@ public sealed record BookedNumber(
 /// A book with all its numbers. It computes the next number and the missing ones, and checks new entries.
 /// Every number from the first to the last must be accounted for. For a number without a paper, the office records a reason.
 /// </summary>
-/// <param name="before">the last number that was used before this program took over the book; 0 if none</param>
+/// <param name="lastNumberBeforeSystem">the last number that was used before this program took over the book; 0 if none</param>
 /// <param name="closedOn">the day on which the book was closed to new entries</param>
-public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, ImmutableArray<BookedNumber> numbers)
+public sealed class PaperLedger(PaperBook book, int lastNumberBeforeSystem, DateOnly? closedOn, ImmutableArray<BookedNumber> numbers)
 {
     /// <summary>A number that is more than this far ahead is usually a typing mistake.</summary>
     private const int FarAhead = 20;
@@ -45,7 +45,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 $"Sổ này đã khóa ngày {closedOn.Print()}, không ghi thêm được.",
                 $"This register was closed on {closedOn.Print()}. No more entries can be added."
             );
-    public int Last => Math.Max(before, ordered is [.., var last] ? last.Serial : 0);
+    public int Last => Math.Max(lastNumberBeforeSystem, ordered is [.., var last] ? last.Serial : 0);
     public int Next => Last + 1;
 
     /// <summary>Returns the numbers that nobody has accounted for: those never recorded, and those held for too long.</summary>
@@ -55,19 +55,19 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             .Where(booked => booked.State != PaperState.Held || booked.HeldUntil >= today)
             .Select(booked => booked.Serial)
             .ToHashSet();
-        return NumberRange.List(Enumerable.Range(before + 1, Last - before).Where(serial => !known.Contains(serial)));
+        return NumberRange.FromSerials(Enumerable.Range(lastNumberBeforeSystem + 1, Last - lastNumberBeforeSystem).Where(serial => !known.Contains(serial)));
     }
 
     public BookedNumber? Find(BookNumber number) =>
         ordered.FirstOrDefault(booked => PaperNumbers.AreSame(booked.Number, number.Format(book.Series), book.Series));
 
     /// <summary>Returns the line with this number, which must be spelled as in the book.</summary>
-    public BookedNumber? Line(string number) => ordered.FirstOrDefault(booked => booked.Number == number);
+    public BookedNumber? FindExact(string number) => ordered.FirstOrDefault(booked => booked.Number == number);
 
     /// <summary>Checks whether the numbers may be recorded with this state. Returns null if they may. A held number may be recorded too.</summary>
     /// <param name="state">outside, cancelled or unused</param>
-    /// <param name="isSure">true if the user has confirmed a number that is far ahead</param>
-    public Refusal? Notes(ImmutableArray<BookNumber> wanted, PaperState state, bool isSure)
+    /// <param name="isConfirmed">true if the user has confirmed a number that is far ahead</param>
+    public Refusal? CheckCanRecord(ImmutableArray<BookNumber> wanted, PaperState state, bool isConfirmed)
     {
         if (Shut is { } refusal)
             return refusal;
@@ -80,10 +80,10 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         {
             if (Find(number) is { } existing && existing.State != PaperState.Held)
                 return RefuseAsTaken(existing);
-            if (number.Serial <= before)
+            if (number.Serial <= lastNumberBeforeSystem)
                 return Invalid(
-                    $"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.",
-                    $"Numbers up to {before:00} were registered before this system was introduced."
+                    $"Đến số {lastNumberBeforeSystem:00} đã ghi ở sổ trước khi dùng chương trình.",
+                    $"Numbers up to {lastNumberBeforeSystem:00} were registered before this system was introduced."
                 );
             if (state == PaperState.Unused && number.Serial > Last)
                 return Invalid(
@@ -93,7 +93,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         }
         var highest = wanted.Max(number => number.Serial);
         var jump = wanted.Min(number => number.Serial) - Next;
-        return jump > FarAhead && !isSure
+        return jump > FarAhead && !isConfirmed
             ? Refusal.ForField(
                 "numbers",
                 "far-ahead",
@@ -109,9 +109,9 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <summary>
     /// Returns why the numbers up to this one cannot be marked as used before this system, or null if they can.
     /// </summary>
-    public Refusal? BeginsAfter(int last) =>
+    public Refusal? CheckCanBeginAfter(int last) =>
         Shut is { } refusal ? refusal
-        : last <= before || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null
+        : last <= lastNumberBeforeSystem || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null
             ? Invalid(
                 "Chỉ các số đầu sổ, trước số đầu tiên đã ghi, mới dùng trước khi có chương trình.",
                 "Only numbers before the register’s first entry can be marked as used before this system."
@@ -119,12 +119,12 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         : null;
 
     /// <summary>Checks whether the book may be closed. Returns null if it may.</summary>
-    /// <param name="isOpen">true if today's papers are numbered in this book</param>
-    public Refusal? Closes(DateOnly today, bool isOpen)
+    /// <param name="isInUse">true if today's papers are numbered in this book</param>
+    public Refusal? CheckCanClose(DateOnly today, bool isInUse)
     {
         if (Shut is { } refusal)
             return refusal;
-        if (isOpen)
+        if (isInUse)
             return new Refusal(
                 "book-in-use",
                 "Văn bản mới đang lấy số ở sổ này. Khóa được khi sổ của nhiệm kỳ mới đã mở.",
@@ -142,19 +142,19 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 is { Length: > 0 } held
             ? new Refusal(
                 "book-has-gaps",
-                $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.List(held))}.",
-                $"Numbers still reserved: {NumberRange.Written(NumberRange.List(held))}."
+                $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.FromSerials(held))}.",
+                $"Numbers still reserved: {NumberRange.Written(NumberRange.FromSerials(held))}."
             )
             : null;
     }
 
     /// <summary>Returns the summary for the book's last page: "Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19".</summary>
-    public Text InAll()
+    public Text Summarize()
     {
-        if (Last == before)
+        if (Last == lastNumberBeforeSystem)
             return new("Sổ này chưa có số nào.", "This book has no entries yet.");
-        var count = Last - before;
-        var first = before + 1;
+        var count = Last - lastNumberBeforeSystem;
+        var first = lastNumberBeforeSystem + 1;
         var vi = $"Sổ này có {count} số, từ {first:00} đến {Last:00}";
         var en = $"This register contains {Plural.Format(count, "number")}, from {first:00} to {Last:00}";
         foreach (
@@ -165,7 +165,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             }
         )
             if (
-                NumberRange.List(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
+                NumberRange.FromSerials(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
                 { IsEmpty: false } ranges
             )
                 (vi, en) = (
@@ -178,15 +178,15 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <summary>
     /// Returns a warning if the number's date is earlier than the previous number's date, or else null. It never blocks an entry.
     /// </summary>
-    public Text? OutOfOrder(BookedNumber one)
+    public Text? FindDateOrderWarning(BookedNumber booked)
     {
         var earlier = ordered.LastOrDefault(other =>
-            other.Serial < one.Serial && other is { IsDated: true, Of: not null }
+            other.Serial < booked.Serial && other is { IsDated: true, Of: not null }
         );
-        return one is { IsDated: true, Of: not null } && earlier is not null && earlier.Date > one.Date
+        return booked is { IsDated: true, Of: not null } && earlier is not null && earlier.Date > booked.Date
             ? new(
-                $"Số {one.Serial:00} ghi ngày {Day(one.Date)}, trước số {earlier.Serial:00} ({Day(earlier.Date)}).",
-                $"Number {one.Serial:00} is dated {Day(one.Date)}, before number {earlier.Serial:00} ({Day(earlier.Date)})."
+                $"Số {booked.Serial:00} ghi ngày {FormatDay(booked.Date)}, trước số {earlier.Serial:00} ({FormatDay(earlier.Date)}).",
+                $"Number {booked.Serial:00} is dated {FormatDay(booked.Date)}, before number {earlier.Serial:00} ({FormatDay(earlier.Date)})."
             )
             : null;
     }
@@ -217,5 +217,5 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         );
     }
 
-    private static string Day(DateOnly day) => day.ToString("d-M", CultureInfo.InvariantCulture);
+    private static string FormatDay(DateOnly day) => day.ToString("d-M", CultureInfo.InvariantCulture);
 }

@@ -57,22 +57,22 @@ public static class PaperSeries
         IsOfOrganisation(series) || IsOfBoard(series) || IsOfCommission(series);
 
     /// <summary>Returns the series as it is when the inspection commission acts for its committee.</summary>
-    public static string OfCommission(string series) => IsOfOrganisation(series) ? With(series, Commission) : series;
+    public static string ToCommissionSeries(string series) => IsOfOrganisation(series) ? WithSymbol(series, Commission) : series;
 
     /// <summary>Returns the series in which an organisation issues a paper on a day. A cell has no organs, so all its papers are its own.</summary>
-    public static string Resolve(string drawn, OrganisationId issuer, OrganisationDirectory tree, DateOnly on)
+    public static string Resolve(string workflowSeries, OrganisationId issuer, OrganisationDirectory tree, DateOnly on)
     {
-        if (!FollowsIssuer(drawn) || tree.Find(issuer) is not { } organisation)
-            return drawn;
+        if (!FollowsIssuer(workflowSeries) || tree.Find(issuer) is not { } organisation)
+            return workflowSeries;
         if (OrganisationTypes.IsCell(organisation.TypeAt(on)))
-            return With(drawn, Cell);
+            return WithSymbol(workflowSeries, Cell);
 
         var isProvince = issuer == tree.Root;
-        if (IsOfOrganisation(drawn))
-            return With(drawn, organisation.Symbol ?? (isProvince ? Province : Committee));
-        var organ = IsOfBoard(drawn) ? organisation.BoardAt(on)?.Symbol ?? Board : Commission;
-        return With(drawn, isProvince ? organ + Province : organ);
+        if (IsOfOrganisation(workflowSeries))
+            return WithSymbol(workflowSeries, organisation.Symbol ?? (isProvince ? Province : Committee));
+        var organ = IsOfBoard(workflowSeries) ? organisation.BoardAt(on)?.Symbol ?? Board : Commission;
+        return WithSymbol(workflowSeries, isProvince ? organ + Province : organ);
     }
 
-    private static string With(string series, string symbol) => $"{series.Split('/')[0]}/{symbol}";
+    private static string WithSymbol(string series, string symbol) => $"{series.Split('/')[0]}/{symbol}";
 }

@@ -20,27 +20,27 @@ public sealed partial record PaperSummary(
 
     public static PaperSummary From(string html)
     {
-        ImmutableArray<string> to =
+        ImmutableArray<string> recipientLines =
         [
             .. Recipient()
-                .Matches(List().Match(html).Value)
-                .Select(line => Plain(line.Groups["words"].Value).TrimStart('-', ' ').TrimEnd(';', '.', ' '))
+                .Matches(RecipientList().Match(html).Value)
+                .Select(line => ToPlainText(line.Groups["words"].Value).TrimStart('-', ' ').TrimEnd(';', '.', ' '))
                 .Where(line => line.Length > 0 && !line.EndsWith(':')),
         ];
-        var filingLine = to.LastOrDefault(line => line.StartsWith(FilingPrefix, StringComparison.OrdinalIgnoreCase));
+        var filingLine = recipientLines.LastOrDefault(line => line.StartsWith(FilingPrefix, StringComparison.OrdinalIgnoreCase));
         return new(
             TextOf(Title().Match(html)),
             TextOf(Subject().Match(html)),
             TextOf(Signature().Matches(html).LastOrDefault()),
-            string.Join("; ", to.Where(line => line != filingLine)).NullIfBlank(),
+            string.Join("; ", recipientLines.Where(line => line != filingLine)).NullIfBlank(),
             filingLine?[FilingPrefix.Length..].TrimOrNull()
         );
     }
 
     private static string? TextOf(Match? found) =>
-        found is { Success: true } ? Plain(found.Groups["words"].Value).NullIfBlank() : null;
+        found is { Success: true } ? ToPlainText(found.Groups["words"].Value).NullIfBlank() : null;
 
-    private static string Plain(string html) =>
+    private static string ToPlainText(string html) =>
         Spaces().Replace(WebUtility.HtmlDecode(Tag().Replace(html, " ")), " ").Trim();
 
     private const RegexOptions Options =
@@ -53,7 +53,7 @@ public sealed partial record PaperSummary(
     private static partial Regex Subject();
 
     [GeneratedRegex("""<ul class="to">.*?</ul>""", Options)]
-    private static partial Regex List();
+    private static partial Regex RecipientList();
 
     [GeneratedRegex("<li[^>]*>(?<words>.*?)</li>", Options)]
     private static partial Regex Recipient();

@@ -55,7 +55,7 @@ public sealed partial record PaperTemplate(
         var parts = ImmutableArray.CreateBuilder<TemplatePart>();
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
         var claims = ImmutableArray.CreateBuilder<string>();
-        var open = new Stack<OpenBlock>();
+        var openBlocks = new Stack<OpenBlock>();
         var lines = new LineCounter(text);
         var lastEnd = 0;
         foreach (Match mark in Mark().Matches(text))
@@ -71,7 +71,7 @@ public sealed partial record PaperTemplate(
                 case ("!", _, _):
                     break;
                 case ("", "else", ""):
-                    if (open.Count == 0)
+                    if (openBlocks.Count == 0)
                         faults.Add(
                             new(
                                 line,
@@ -80,7 +80,7 @@ public sealed partial record PaperTemplate(
                             )
                         );
                     else
-                        open.Push(open.Pop().InElsePart);
+                        openBlocks.Push(openBlocks.Pop().InElsePart);
                     break;
                 case ("", { Length: > 0 }, ""):
                     places.Add(PlaceAt(WithoutBrackets(word), line));
@@ -91,13 +91,13 @@ public sealed partial record PaperTemplate(
                 case ("#", "if" or "unless" or "each", { Length: > 0 }):
                     var tested = PlaceAt(path, line) with { Each = word == "each", OpensBlock = true };
                     places.Add(tested);
-                    open.Push(new(word, tested, mark.Value, NeedsValue: word != "unless"));
+                    openBlocks.Push(new(word, tested, mark.Value, NeedsValue: word != "unless"));
                     break;
-                case ("/", _, "") when open.TryPeek(out var block) && block.Block == word:
-                    open.Pop();
+                case ("/", _, "") when openBlocks.TryPeek(out var block) && block.Block == word:
+                    openBlocks.Pop();
                     break;
                 case ("/", _, _):
-                    faults.Add(MisplacedEnd(mark.Value, open, line));
+                    faults.Add(MisplacedEnd(mark.Value, openBlocks, line));
                     break;
                 default:
                     faults.Add(UnreadableMark(mark.Value, sign, line));
@@ -106,7 +106,7 @@ public sealed partial record PaperTemplate(
         }
         ReadFixedText(lastEnd, text.Length);
         faults.AddRange(
-            open.Select(block => new TemplateFault(
+            openBlocks.Select(block => new TemplateFault(
                 block.Line,
                 $"{block.Mark} chưa đóng. Thêm {{{{/{block.Block}}}}} ở chỗ hết.",
                 $"{block.Mark} is never closed. Add {{{{/{block.Block}}}}} where it ends."
@@ -120,14 +120,14 @@ public sealed partial record PaperTemplate(
         void ReadFixedText(int from, int to)
         {
             CheckStrayBraces(from, to);
-            if (!open.Any(block => block.NeedsYes))
+            if (!openBlocks.Any(block => block.NeedsYes))
                 claims.AddRange(EventClaims.Find(text[from..to]));
         }
 
         TemplatePlace PlaceAt(string path, int line) =>
-            new(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], Line: line)
+            new(path, [.. openBlocks.Select(block => block.Rows).OfType<string>().Reverse()], Line: line)
             {
-                Conditions = [.. open.Where(block => block.NeedsValue).Select(block => block.Tested)],
+                Conditions = [.. openBlocks.Where(block => block.NeedsValue).Select(block => block.Tested)],
             };
 
         // braces outside a mark mean that a brace is missing

@@ -30,13 +30,13 @@ public sealed partial record PaperWording(string Pattern, string About, string B
         var wording = new PaperWording(TextOf("pattern"), TextOf("about"), TextOf("text"), TextOf("to"));
         if (wording.Pattern is not (Decision or Letter or Minutes))
             source["pattern"]
-                .Error(
+                .ReportError(
                     "Đề nghị chọn loại văn bản: quyết định, công văn hoặc biên bản.",
                     "Choose a layout: decision, letter or minutes."
                 );
         if (wording.About.Length + wording.Body.Length + wording.Recipients.Length > MaxCharacters)
             source["text"]
-                .Error(
+                .ReportError(
                     "Văn bản dài quá 10.000 ký tự. Đề nghị rút ngắn.",
                     "The paper has more than 10,000 characters. Shorten it."
                 );
@@ -50,11 +50,11 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     /// </summary>
     public string ToTemplate(IEnumerable<PaperField> fields)
     {
-        var known = fields.ToDictionary(field => field.Path);
-        var about = $"<p class=\"about\">{Merged(About)}</p>";
+        var fieldsByPath = fields.ToDictionary(field => field.Path);
+        var about = $"<p class=\"about\">{ToMarkup(About)}</p>";
         var lines = LinesOf(Body);
-        var grounds = Pattern == Decision ? lines.TakeWhile(line => Ground().IsMatch(line)).ToArray() : [];
-        var recipients = string.Concat(LinesOf(Recipients).Select(line => $"<li>- {Merged(Undashed(line))}</li>"));
+        var grounds = Pattern == Decision ? lines.TakeWhile(line => LegalBasisLine().IsMatch(line)).ToArray() : [];
+        var recipients = string.Concat(LinesOf(Recipients).Select(line => $"<li>- {ToMarkup(TrimLeadingDash(line))}</li>"));
         string[] parts =
         [
             "{{> _head}}",
@@ -65,7 +65,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
                 _ => $"<div class=\"letter\"><h1>Công văn</h1>{about}</div>",
             },
             "{{> _grounds}}",
-            .. grounds.Select(line => $"<p class=\"basis\">- {Merged(Undashed(line))}</p>"),
+            .. grounds.Select(line => $"<p class=\"basis\">- {ToMarkup(TrimLeadingDash(line))}</p>"),
             Pattern == Decision ? "<p class=\"act\">{{paper.bodyName}}<br>quyết định</p>" : "",
             .. lines.Skip(grounds.Length).SelectMany(Blocks),
             "<div class=\"ends\">",
@@ -82,26 +82,26 @@ public sealed partial record PaperWording(string Pattern, string About, string B
         {
             var table = FieldMark().Matches(line).FirstOrDefault(mark => FieldAt(mark)?.Table is not null);
             if (table is null)
-                return line.Length == 0 ? [] : [$"<p>{WithEmphasis(Merged(line))}</p>"];
+                return line.Length == 0 ? [] : [$"<p>{WithEmphasis(ToMarkup(line))}</p>"];
             var rest = line[(table.Index + table.Length)..].TrimStart('.', ';', ',', ' ');
             return [.. Blocks(line[..table.Index].TrimEnd()), FieldAt(table)!.Mark, .. Blocks(rest)];
         }
 
-        string Merged(string text) =>
-            FieldOrSign()
+        string ToMarkup(string text) =>
+            FieldOrSpecialCharacter()
                 .Replace(text, found =>
                     FieldAt(found) is { Table: null } field
-                        ? MarkOf(field) + (field.IsMoney ? "" : found.Groups["unit"].Value)
-                        : Escaped(found.Value)
+                        ? MarkupOf(field) + (field.IsMoney ? "" : found.Groups["unit"].Value)
+                        : Escape(found.Value)
                 );
 
-        PaperField? FieldAt(Match mark) => known.GetValueOrDefault(mark.Groups["path"].Value);
+        PaperField? FieldAt(Match mark) => fieldsByPath.GetValueOrDefault(mark.Groups["path"].Value);
     }
 
     /// <summary>
     /// Returns a field's markup. Each row of a list gets a line, and typed text keeps its line breaks.
     /// </summary>
-    private static string MarkOf(PaperField field) =>
+    private static string MarkupOf(PaperField field) =>
         field.Columns.IsEmpty
             ? $"<span class=\"words\">{field.Mark}</span>"
             : field.Mark.Replace("<p>", "<br>", StringComparison.Ordinal).Replace("</p>", "", StringComparison.Ordinal);
@@ -113,13 +113,13 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     private static string Signature(string post) =>
         $"<div class=\"sign\"><p>{post}</p><p class=\"room\">(ký, ghi rõ họ tên)</p></div>";
 
-    internal static string Escaped(string text) =>
-        string.Concat(text.Select(sign => char.IsLetterOrDigit(sign) ? $"{sign}" : $"&#{(int)sign};"));
+    internal static string Escape(string text) =>
+        string.Concat(text.Select(character => char.IsLetterOrDigit(character) ? $"{character}" : $"&#{(int)character};"));
 
     private static string[] LinesOf(string text) =>
         text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    private static string Undashed(string line) => line.TrimStart('-', '–', ' ');
+    private static string TrimLeadingDash(string line) => line.TrimStart('-', '–', ' ');
 
     private const string FieldPattern = @"\{(?<path>[A-Za-z0-9][A-Za-z0-9_.-]*)\}";
 
@@ -128,10 +128,10 @@ public sealed partial record PaperWording(string Pattern, string About, string B
 
     /// <summary>A field, or a character that has a special meaning in HTML or Handlebars.</summary>
     [GeneratedRegex(FieldPattern + MoneyInWords.TypedUnit + @"|[{}<>&\\]")]
-    private static partial Regex FieldOrSign();
+    private static partial Regex FieldOrSpecialCharacter();
 
     [GeneratedRegex(@"^[-– ]*(Căn cứ|Xét|Theo đề nghị) ", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Ground();
+    private static partial Regex LegalBasisLine();
 
     [GeneratedRegex(@"^Điều \d+[.:]")]
     private static partial Regex Article();

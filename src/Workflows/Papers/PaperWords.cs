@@ -18,39 +18,39 @@ namespace Procedures.Papers;
 /// </summary>
 public static class PaperWords
 {
-    private static readonly FrozenSet<string> Common = CommonFields.All.Select(field => field.Path).ToFrozenSet();
+    private static readonly FrozenSet<string> CommonPaths = CommonFields.All.Select(field => field.Path).ToFrozenSet();
 
     /// <summary>A suffix for a repeat that names members. It sorts the rows by name, as in lists and ballots.</summary>
-    public const string ByName = "-byName";
+    public const string ByNameSuffix = "-byName";
 
     /// <summary>A suffix for a field that names an organisation. It gives the organisation's committee, to which letters are addressed.</summary>
-    public const string Committee = "-committee";
+    public const string CommitteeSuffix = "-committee";
 
     /// <summary>A suffix for money. It gives the amount in Vietnamese words.</summary>
-    public const string InWords = "-words";
+    public const string InWordsSuffix = "-words";
 
     /// <summary>A flag of a step that counts as not done, because the case was returned to an earlier one.</summary>
-    public const string IsLapsed = "is-lapsed";
+    public const string LapsedFlag = "is-lapsed";
 
     /// <summary>A suffix for a repeat in the wording of a paper. It prints the rows as a table.</summary>
-    internal const string AsTable = "-table";
+    internal const string AsTableSuffix = "-table";
 
     private static readonly ImmutableArray<Field> BlockedGradeColumns =
     [
         new(Scores.Grade, FieldType.Text, new("Mức", "Grade")),
         new("why", FieldType.Text, new("Lý do", "Reason")),
     ];
-    private static readonly FrozenSet<string> OfStep = ["outcome", "eventDate", "comment", "times"];
-    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade", "grades", "votes"],
-        OfBallots = ["date", "present", "base"],
-        OfTotals = ["grade", "count", "share"],
-        OfMissing = ["name", "reason"];
+    private static readonly FrozenSet<string> StepPaths = ["outcome", "eventDate", "comment", "times"];
+    private static readonly FrozenSet<string> ListColumns = ["no", "name", "cell", "grade", "grades", "votes"],
+        BallotColumns = ["date", "present", "base"],
+        TotalColumns = ["grade", "count", "share"],
+        MissingColumns = ["name", "reason"];
 
     /// <summary>The merge field of a column's total: <c>items-amount-total</c>.</summary>
     public static string TotalOf(string table, Field column) => $"{table}-{column.Id}{ColumnTotals.Suffix}";
 
     /// <summary>Checks whether a placeholder is valid in the template of this paper.</summary>
-    public static bool Knows(Definition definition, PrintedPaper paper, TemplatePlace place)
+    public static bool IsKnownPath(Definition definition, PrintedPaper paper, TemplatePlace place)
     {
         var rows = place.Rows;
         var path = place.Path;
@@ -59,7 +59,7 @@ public static class PaperWords
         if (path is "this" or "@index" or "@first" or "@last")
             return !rows.IsEmpty;
         return paper.Of.All(sourceId =>
-            Knows(definition, paper, sourceId, path, rows)
+            IsKnownPath(definition, paper, sourceId, path, rows)
             && (!place.Each || IsList(definition, paper, sourceId, path, rows))
         );
     }
@@ -72,9 +72,9 @@ public static class PaperWords
         ImmutableArray<string> rows
     ) =>
         path is "grounds" or "fields" or "list" or "totals" or "ballots" or "missing" or "quotas"
-        || !RowsAt(definition, paper, sourceId, rows.Add(path)).IsEmpty;
+        || !RowFieldsAt(definition, paper, sourceId, rows.Add(path)).IsEmpty;
 
-    private static bool Knows(
+    private static bool IsKnownPath(
         Definition definition,
         PrintedPaper paper,
         string sourceId,
@@ -83,20 +83,20 @@ public static class PaperWords
     )
     {
         if (rows is ["totals"])
-            return OfTotals.Contains(path);
+            return TotalColumns.Contains(path);
         if (rows is ["ballots"])
-            return OfBallots.Contains(path);
+            return BallotColumns.Contains(path);
         if (rows is ["missing"])
-            return OfMissing.Contains(path);
+            return MissingColumns.Contains(path);
         if (rows is ["list", ..])
-            return rows.Length == 1 && OfListed.Contains(path) || Knows(definition, paper, sourceId, path, rows[1..]);
+            return rows.Length == 1 && ListColumns.Contains(path) || IsKnownPath(definition, paper, sourceId, path, rows[1..]);
         if (!rows.IsEmpty)
         {
             if (rows[^1] is "grounds" or "quotas")
                 return false;
             if (rows[^1] is "fields")
                 return path is "label" or "words";
-            return RowsAt(definition, paper, sourceId, rows) is { IsEmpty: false } inside
+            return RowFieldsAt(definition, paper, sourceId, rows) is { IsEmpty: false } inside
                 && (path == "no" || HasPath(definition, inside, path));
         }
         if (path is "grounds" or "fields")
@@ -115,7 +115,7 @@ public static class PaperWords
             "row" => paper.Rows is { } rowsField
                 && Mentions.FieldsOf(definition, sourceId).FirstOrDefault(field => field.Id == rowsField) is { } repeat
                 && HasPath(definition, repeat.Fields, tail),
-            "paper" or "case" or "subject" => Common.Contains(path),
+            "paper" or "case" or "subject" => CommonPaths.Contains(path),
             _ => IsStepPath(definition, paper, head, tail),
         };
     }
@@ -137,15 +137,15 @@ public static class PaperWords
         if (node is null)
             return definition.Interrupts.Any(interrupt => interrupt.Id == step) && tail is "eventDate" or "times";
         // a path below a repeat of the form can name only the repeat's own fields
-        return node.MergeFields.Any(word =>
-                word.Path == tail && node.Field(SplitHead(tail).Head)?.Type != FieldType.Repeat
+        return node.MergeFields.Any(mergeField =>
+                mergeField.Path == tail && node.Field(SplitHead(tail).Head)?.Type != FieldType.Repeat
             )
-            || OfStep.Contains(tail)
+            || StepPaths.Contains(tail)
             || node.Outcomes.Any(outcome => tail == $"outcome-{outcome.Id}");
     }
 
     /// <summary>Returns the fields of the rows that enclose a place in the template. Empty if there are none.</summary>
-    private static ImmutableArray<Field> RowsAt(
+    private static ImmutableArray<Field> RowFieldsAt(
         Definition definition,
         PrintedPaper paper,
         string sourceId,
@@ -153,9 +153,9 @@ public static class PaperWords
     )
     {
         var (head, tail) = SplitHead(
-            rows[^1].EndsWith(ByName, StringComparison.Ordinal) ? rows[^1][..^ByName.Length] : rows[^1]
+            rows[^1].EndsWith(ByNameSuffix, StringComparison.Ordinal) ? rows[^1][..^ByNameSuffix.Length] : rows[^1]
         );
-        var fields = rows.Length > 1 ? RowsAt(definition, paper, sourceId, rows[..^1]) : [];
+        var fields = rows.Length > 1 ? RowFieldsAt(definition, paper, sourceId, rows[..^1]) : [];
         if (fields.FirstOrDefault(field => field.Id == rows[^1]) is { Type: FieldType.Repeat } nested)
             return nested.Fields;
         var step = head == "step" ? sourceId : head;
@@ -190,7 +190,7 @@ public static class PaperWords
             return false;
         var (head, tail) = SplitHead(path);
         if (field.Scores is not null)
-            return head == field.Id && Scores.Holds(tail);
+            return head == field.Id && Scores.HasPath(tail);
         if (path == field.Id || IsSuffixedPath(field, path))
             return true;
         if (head != field.Id || field.OptionsFrom is null)
@@ -204,13 +204,13 @@ public static class PaperWords
     private static bool IsSuffixedPath(Field field, string path) =>
         (RuleChoices.RuleOf(field.OptionsFrom) is not null && path.StartsWith($"{field.Id}-", StringComparison.Ordinal))
         || (field.Type == FieldType.YesNo && path == $"{field.Id}-yes")
-        || (field.Type.Kind.IsMoney && path == field.Id + InWords)
-        || (field.Type == FieldType.Repeat && path == field.Id + AsTable)
+        || (field.Type.Kind.IsMoney && path == field.Id + InWordsSuffix)
+        || (field.Type == FieldType.Repeat && path == field.Id + AsTableSuffix)
         || field.Fields.Any(column => IsTotalPath(field, column, path))
-        || (field.Type == FieldType.Organisation && path == field.Id + Committee)
+        || (field.Type == FieldType.Organisation && path == field.Id + CommitteeSuffix)
         || (
             field.Type == FieldType.Repeat
-            && path == field.Id + ByName
+            && path == field.Id + ByNameSuffix
             && field.Fields.Any(column => column.Type == FieldType.Member)
         )
         || field.Options.Any(option => path == $"{field.Id}-{option.Id}");
@@ -218,7 +218,7 @@ public static class PaperWords
     private static bool IsTotalPath(Field table, Field column, string path)
     {
         var total = TotalOf(table.Id, column);
-        return column.HasTotal && (path == total || (column.Type.Kind.IsMoney && path == total + InWords));
+        return column.HasTotal && (path == total || (column.Type.Kind.IsMoney && path == total + InWordsSuffix));
     }
 
     private static (string Head, string Tail) SplitHead(string path) =>

@@ -60,7 +60,7 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     public const string Body = "body";
 
     /// <summary>Returns the template text that the workflow itself holds; null if the paper uses a template of the office.</summary>
-    public string? OwnTextIn(Definition definition) =>
+    public string? InlineTemplateIn(Definition definition) =>
         Wording?.ToTemplate(PaperWording.FieldsOf(definition, this)) ?? Html;
 
     /// <summary>Finds the same paper in another version of its procedure.</summary>

@@ -19,12 +19,12 @@ internal sealed partial class ReadableText((Definition Definition, PrintedPaper 
     /// </summary>
     public string[] ParagraphsOf(string html)
     {
-        var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, WordsOf));
-        return [.. paragraphs.Select(Plain).Where(words => words.Length > 0)];
+        var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, ReadableFormOf));
+        return [.. paragraphs.Select(ToPlainText).Where(words => words.Length > 0)];
     }
 
     /// <summary>A condition prints nothing, and a slash separates its alternatives.</summary>
-    private string WordsOf(Match mark)
+    private string ReadableFormOf(Match mark)
     {
         var path = mark.Groups["word"].Value;
         if (path == "else")
@@ -33,7 +33,7 @@ internal sealed partial class ReadableText((Definition Definition, PrintedPaper 
         return isField ? $"[{LabelOf(path.Replace("@root.", "", StringComparison.Ordinal)).Vi}]" : "";
     }
 
-    private static string Plain(string html) => WebUtility.HtmlDecode(TagsAndSpaces().Replace(html, GapOf)).Trim();
+    private static string ToPlainText(string html) => WebUtility.HtmlDecode(TagsAndSpaces().Replace(html, GapOf)).Trim();
 
     private static string GapOf(Match gap) => InlineTags().IsMatch(gap.Value) ? "" : " ";
 

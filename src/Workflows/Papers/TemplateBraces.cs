@@ -8,7 +8,7 @@ namespace Procedures.Papers;
 /// </summary>
 internal static partial class TemplateBraces
 {
-    public static TemplateFault? Fault(string text)
+    public static TemplateFault? FindFault(string text)
     {
         if (Ambiguous().Match(text) is not { Success: true } found)
             return null;

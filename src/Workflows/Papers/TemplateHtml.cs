@@ -40,10 +40,10 @@ internal static partial class TemplateHtml
     );
     private static readonly FrozenSet<string> VoidTags = FrozenSet.Create("br", "hr");
 
-    public static ImmutableArray<TemplateFault> Faults(string text)
+    public static ImmutableArray<TemplateFault> FindFaults(string text)
     {
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
-        var open = new Stack<(string Name, int Line)>();
+        var openTags = new Stack<(string Name, int Line)>();
         var reportedTags = new HashSet<string>();
         var lines = new LineCounter(text);
         foreach (Match tag in Tag().Matches(text))
@@ -82,13 +82,13 @@ internal static partial class TemplateHtml
             if (VoidTags.Contains(name))
                 continue;
             if (tag.Groups["end"].Length == 0)
-                open.Push((name, line));
-            else if (open.TryPeek(out var last) && last.Name == name)
-                open.Pop();
+                openTags.Push((name, line));
+            else if (openTags.TryPeek(out var last) && last.Name == name)
+                openTags.Pop();
             else
             {
                 faults.Add(
-                    open.Any(entry => entry.Name == name)
+                    openTags.Any(entry => entry.Name == name)
                         ? new(
                             last.Line,
                             $"<{last.Name}> chưa đóng. Thêm </{last.Name}> trước </{name}> ở dòng {line}.",
@@ -101,11 +101,11 @@ internal static partial class TemplateHtml
                         )
                 );
                 // close the tags up to the matching one, so that the enclosing tags do not report the same fault again
-                while (open.Any(entry => entry.Name == name) && open.Pop().Name != name) { }
+                while (openTags.Any(entry => entry.Name == name) && openTags.Pop().Name != name) { }
             }
         }
         faults.AddRange(
-            open.Select(entry => new TemplateFault(
+            openTags.Select(entry => new TemplateFault(
                 entry.Line,
                 $"<{entry.Name}> chưa đóng. Thêm </{entry.Name}>.",
                 $"<{entry.Name}> is not closed. Add </{entry.Name}>."

@@ -16,7 +16,7 @@ public sealed class TemplateKind : OverrideKind
         Html = "html";
 
     /// <summary>The first character of a shared part's name.</summary>
-    public const char Part = '_';
+    public const char SharedPartPrefix = '_';
 
     private const int MaxSummaryLength = 240;
 
@@ -25,7 +25,7 @@ public sealed class TemplateKind : OverrideKind
     public override Text New => new("Thêm mẫu văn bản", "Add a template");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files)
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files)
     {
         var names = NamesIn(files);
         return files.Templates.ToDictionary(
@@ -35,7 +35,7 @@ public sealed class TemplateKind : OverrideKind
                     new ContentPeriod(
                         null,
                         null,
-                        Content(template.Value, names.GetValueOrDefault(template.Key) ?? new(template.Key))
+                        CreateContent(template.Value, names.GetValueOrDefault(template.Key) ?? new(template.Key))
                     )
                 )
         );
@@ -55,7 +55,7 @@ public sealed class TemplateKind : OverrideKind
     public override Text NameOf(string key, JsonElement content) => NameIn(content) ?? new(key);
 
     /// <summary>Returns the beginning of the paper's text, with the names of its merge fields.</summary>
-    public override Text Words(string key, JsonElement content, OverrideContext context)
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context)
     {
         var words = string.Join(' ', ReaderOf(key, context).ParagraphsOf(TextOf(content)));
         if (words.Length <= MaxSummaryLength)
@@ -65,7 +65,7 @@ public sealed class TemplateKind : OverrideKind
     }
 
     /// <summary>Quotes the paragraphs that differ, because most versions begin alike.</summary>
-    public override IEnumerable<Text> Changes(
+    public override IEnumerable<Text> DescribeChanges(
         string key,
         JsonElement before,
         JsonElement after,
@@ -92,9 +92,9 @@ public sealed class TemplateKind : OverrideKind
 
     public override string LongText(JsonElement content) => TextOf(content);
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
+    public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context) =>
         [
-            .. now is null
+            .. currentContent is null
                 ?
                 [
                     new Field("vi", FieldType.Text, new("Tên mẫu", "Name"))
@@ -111,60 +111,60 @@ public sealed class TemplateKind : OverrideKind
             new(Html, FieldType.LongText, new("Nội dung mẫu", "Text")) { Required = true },
         ];
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context) =>
-        new() { [Html] = TextOf(now) };
+    public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context) =>
+        new() { [Html] = TextOf(currentContent) };
 
     /// <summary>Makes the key from the name. A name with the prefix of shared parts creates a part that other templates can include.</summary>
     public override string KeyOf(JsonElement typed) =>
         Slug.Create(Value.GetValue(typed, "vi").Print(), []) is var id
-        && id.StartsWith(SharedPart, StringComparison.Ordinal)
-            ? Part + id[SharedPart.Length..]
+        && id.StartsWith(SharedPartSlugPrefix, StringComparison.Ordinal)
+            ? SharedPartPrefix + id[SharedPartSlugPrefix.Length..]
             : id;
 
-    private const string SharedPart = "phan-chung-";
+    private const string SharedPartSlugPrefix = "phan-chung-";
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
     {
         var text = NormaliseLines(Value.GetValue(typed, Html).Print());
-        var faults = Faults(key, text, context);
+        var faults = FindFaults(key, text, context);
         if (!faults.IsEmpty)
             return new(null, [.. faults.Take(MaxFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
-        var oldName = now is { } known ? NameIn(known) : null;
-        return new(Content(text, oldName ?? new(Value.GetValue(typed, "vi").Print())), []);
+        var oldName = currentContent is { } known ? NameIn(known) : null;
+        return new(CreateContent(text, oldName ?? new(Value.GetValue(typed, "vi").Print())), []);
     }
 
     /// <summary>Further faults are shown after these are fixed.</summary>
     private const int MaxFaultsShown = 10;
 
-    public override Text? Fault(string key, JsonElement content, OverrideContext context) =>
-        Faults(key, TextOf(content), context) is [var first, ..] ? first.Sentence : null;
+    public override Text? FindContentError(string key, JsonElement content, OverrideContext context) =>
+        FindFaults(key, TextOf(content), context) is [var first, ..] ? first.Sentence : null;
 
     /// <summary>
     /// Returns all faults of a proposed template text: bad marks, bad parts, fields that its papers lack, and content that no paper may
     /// have.
     /// </summary>
-    public static ImmutableArray<TemplateFault> Faults(string key, string text, OverrideContext context)
+    public static ImmutableArray<TemplateFault> FindFaults(string key, string text, OverrideContext context)
     {
         if (string.IsNullOrWhiteSpace(text))
             return [new(1, "mẫu chưa có nội dung.", "the template is empty.")];
         var texts = TemplateTexts.On(context.Shipped, context.Layer, context.Today).With(key, text);
-        if (TemplateLimits.Fault(texts, key) is { } limit)
+        if (TemplateLimits.FindFault(texts, key) is { } limit)
             return [limit];
         var template = PaperTemplate.Read(text);
         ImmutableArray<TemplateFault> faults =
         [
             .. template
-                .Faults.Concat(TemplateHtml.Faults(text))
-                .Concat(template.Faults.IsEmpty && texts.Fault(key) is { } fault ? [fault] : [])
-                .Concat(UnknownFields(key, template, texts, context))
+                .Faults.Concat(TemplateHtml.FindFaults(text))
+                .Concat(template.Faults.IsEmpty && texts.FindFault(key) is { } fault ? [fault] : [])
+                .Concat(FindUnknownFields(key, template, texts, context))
                 .DistinctBy(fault => fault.Vi)
                 .OrderBy(fault => fault.Line),
         ];
-        return faults.IsEmpty && context.CompileTemplate(texts, key) is { } uncompiled ? [uncompiled] : faults;
+        return faults.IsEmpty && context.CompileTemplate(texts, key) is { } compileFault ? [compileFault] : faults;
     }
 
     /// <summary>Reports merge fields that a paper which uses the template does not have.</summary>
-    private static IEnumerable<TemplateFault> UnknownFields(
+    private static IEnumerable<TemplateFault> FindUnknownFields(
         string key,
         PaperTemplate template,
         TemplateTexts texts,
@@ -172,7 +172,7 @@ public sealed class TemplateKind : OverrideKind
     ) =>
         from use in UsesOf(key, texts, context.Drawn)
         from place in template.Places
-        where !PaperWords.Knows(use.Definition, use.Paper, place)
+        where !PaperWords.IsKnownPath(use.Definition, use.Paper, place)
         select new TemplateFault(
             place.Line,
             $"văn bản “{use.Paper.Name.Vi}” ({use.Definition.Name.Vi}) không có trường {{{{{place.Path}}}}}. Chọn trường khác trong danh sách.",
@@ -183,11 +183,11 @@ public sealed class TemplateKind : OverrideKind
     public static IEnumerable<(Definition Definition, PrintedPaper Paper)> UsesOf(
         string key,
         TemplateTexts texts,
-        IEnumerable<Definition> drawn
+        IEnumerable<Definition> definitions
     )
     {
         var cache = new Dictionary<string, bool> { [key] = true };
-        return drawn.SelectMany(definition =>
+        return definitions.SelectMany(definition =>
             definition
                 .Papers.Where(paper => paper.Wording is null && TemplatesOf(paper).Any(IncludesKey))
                 .Select(paper => (definition, paper))
@@ -206,12 +206,12 @@ public sealed class TemplateKind : OverrideKind
     private static IEnumerable<string> TemplatesOf(PrintedPaper paper) =>
         paper.Html is { } html
             ? PaperTemplate.Read(html).Parts.Select(part => part.Name)
-            : [paper.Template ?? TemplateTexts.Plain];
+            : [paper.Template ?? TemplateTexts.DefaultTemplate];
 
     /// <summary>Whether a text has only the tags of a paper's layout: no script, picture, link or style.</summary>
-    public static bool IsPlainHtml(string text) => TemplateHtml.Faults(text).IsEmpty;
+    public static bool IsPlainHtml(string text) => TemplateHtml.FindFaults(text).IsEmpty;
 
-    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+    public override IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key) =>
         graph
             .Papers.Where(paper => paper.Paper.Template == key && paper.Paper.Html is null)
             .Select(paper => new UsedAt(paper.Node, paper.Paper.Name));
@@ -239,7 +239,7 @@ public sealed class TemplateKind : OverrideKind
             ? new(vi, Value.GetValue(content, "en").Print() is { Length: > 0 } en ? en : null)
             : null;
 
-    private static JsonElement Content(string text, Text name)
+    private static JsonElement CreateContent(string text, Text name)
     {
         var content = new JsonObject { [Html] = text, ["vi"] = name.Vi };
         if (name.English is { } english)

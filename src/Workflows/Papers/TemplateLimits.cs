@@ -17,12 +17,12 @@ internal sealed class TemplateLimits
     private readonly TemplateTexts texts;
     private readonly HashSet<string> openParts = [];
     private readonly Stack<string> openBlocks = [];
-    private int marks;
+    private int markCount;
 
     private TemplateLimits(TemplateTexts texts) => this.texts = texts;
 
     /// <summary>Returns null if the template is within all limits. A fault in a part is reported at the line that includes the part.</summary>
-    public static TemplateFault? Fault(TemplateTexts texts, string name) => new TemplateLimits(texts).Walk(name);
+    public static TemplateFault? FindFault(TemplateTexts texts, string name) => new TemplateLimits(texts).Walk(name);
 
     private TemplateFault? Walk(string name)
     {
@@ -51,7 +51,7 @@ internal sealed class TemplateLimits
             var sign = mark.Groups["sign"].Value;
             var word = mark.Groups["word"].Value;
             var line = lines.GetLine(mark.Index);
-            marks++;
+            markCount++;
             if (sign == "#")
                 openBlocks.Push(word);
             if (sign == "/")
@@ -66,7 +66,7 @@ internal sealed class TemplateLimits
 
     private TemplateFault? ExceededLimit(int line)
     {
-        if (marks > MaxMarks)
+        if (markCount > MaxMarks)
             return new(
                 line,
                 "mẫu có hơn 2.000 chỗ {{…}}, tính cả các phần chung. Bớt lại.",

@@ -4,10 +4,10 @@ using Procedures.Overrides;
 namespace Procedures.Papers;
 
 /// <summary>The templates of printed papers that are valid on one day: the shipped ones with the office's overrides. Immutable.</summary>
-public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, ImmutableDictionary<string, string> own)
+public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, ImmutableDictionary<string, string> overridden)
 {
     /// <summary>The template of a paper that has none of its own.</summary>
-    public const string Plain = "paper";
+    public const string DefaultTemplate = "paper";
 
     /// <summary>Caches the parsed form of a text for as long as the text is in memory.</summary>
     private static readonly ConditionalWeakTable<string, PaperTemplate> ParseCache = [];
@@ -18,14 +18,14 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
             overrides
                 .Keys(TemplateKind.Kind)
                 .Select(key => (Key: key, overrides.Find(TemplateKind.Kind, key, day)?.Content))
-                .Where(own => own.Content is not null)
-                .ToImmutableDictionary(own => own.Key, own => TemplateKind.TextOf(own.Content!.Value))
+                .Where(entry => entry.Content is not null)
+                .ToImmutableDictionary(entry => entry.Key, entry => TemplateKind.TextOf(entry.Content!.Value))
         );
 
-    public IEnumerable<string> Names => shipped.Keys.Union(own.Keys);
+    public IEnumerable<string> Names => shipped.Keys.Union(overridden.Keys);
 
     /// <summary>The text of a template; null if there is no such template.</summary>
-    public string? this[string name] => own.GetValueOrDefault(name) ?? shipped.GetValueOrDefault(name);
+    public string? this[string name] => overridden.GetValueOrDefault(name) ?? shipped.GetValueOrDefault(name);
 
     public PaperTemplate? Read(string name) =>
         this[name] is { } text ? ParseCache.GetValue(text, PaperTemplate.Read) : null;
@@ -35,21 +35,21 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
         Names.ToDictionary(name => name, name => Read(name)!);
 
     /// <summary>Returns a copy in which one template's text is replaced.</summary>
-    public TemplateTexts With(string name, string text) => new(shipped, own.SetItem(name, text));
+    public TemplateTexts With(string name, string text) => new(shipped, overridden.SetItem(name, text));
 
     /// <summary>
     /// Returns why a template cannot be printed, or null.
     /// The reasons are an exceeded limit, unreadable marks in it or in its parts, a missing part, and a part that includes itself.
     /// </summary>
-    public TemplateFault? Fault(string name) => TemplateLimits.Fault(this, name) ?? Fault(name, []);
+    public TemplateFault? FindFault(string name) => TemplateLimits.FindFault(this, name) ?? FindFault(name, []);
 
-    private TemplateFault? Fault(string name, ImmutableHashSet<string> ancestors)
+    private TemplateFault? FindFault(string name, ImmutableHashSet<string> ancestors)
     {
         if (Read(name) is not { } template)
             return new(1, $"không có mẫu “{name}”.", $"there is no template “{name}”.");
         if (template.Faults is [var first, ..])
             return first;
-        if (TemplateBraces.Fault(this[name]!) is { } braces)
+        if (TemplateBraces.FindFault(this[name]!) is { } braces)
             return braces;
         foreach (var part in template.Parts)
         {
@@ -65,7 +65,7 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
                     $"phần chung “{part.Name}” nằm trong chính nó. Bỏ {{{{> {part.Name}}}}}.",
                     $"the part “{part.Name}” includes itself. Remove {{{{> {part.Name}}}}}."
                 );
-            if (Fault(part.Name, ancestors.Add(name)) is { } inside)
+            if (FindFault(part.Name, ancestors.Add(name)) is { } inside)
                 return new(
                     part.Line,
                     $"phần chung “{part.Name}” có lỗi ({inside.Sentence.Vi.TrimEnd('.')}).",

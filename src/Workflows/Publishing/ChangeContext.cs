@@ -7,8 +7,8 @@ namespace Procedures.Publishing;
 /// <param name="On">the day whose rule values the sentences name</param>
 public sealed record ChangeContext(RuleBook Rules, DateOnly On, string? Province, Roles Roles)
 {
-    internal RuleValue? Rule(string? id) =>
+    internal RuleValue? FindRule(string? id) =>
         id is not null && Rules.TryAt(id, On, out var value, Province) ? value : null;
 
-    internal Text? NameOfRule(string id) => Rule(id) is { } rule ? new(rule.Vi, rule.En) : null;
+    internal Text? NameOfRule(string id) => FindRule(id) is { } rule ? new(rule.Vi, rule.En) : null;
 }

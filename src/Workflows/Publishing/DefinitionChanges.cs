@@ -71,7 +71,7 @@ public static class DefinitionChanges
                 .OrderBy(change => PositionOf(change.Part.Step))
                 .Select(change => new DefinitionChange(
                     change.Part.Step?.Key,
-                    ChangeWords.InBoth(context, words => words.Sentence(change))
+                    ChangeWords.InBothLanguages(context, words => words.DescribeAsSentence(change))
                 )
                 {
                     Path = change.Path,

@@ -14,7 +14,7 @@ public sealed record ReleaseNote(int Version, ImmutableArray<string> Paths, stri
     };
 
     /// <summary>Checks whether the note is about something at this path, inside it or around it.</summary>
-    public bool Explains(string path) => Paths.Any(own => ChangePaths.Overlap(own, path));
+    public bool Explains(string path) => Paths.Any(notePath => ChangePaths.Overlap(notePath, path));
 
     /// <exception cref="JsonException">The text is not a list of notes.</exception>
     public static ImmutableArray<ReleaseNote> ReadAll(string json) =>

@@ -17,20 +17,20 @@ public static class WordingChanges
             var step = paper.Of.FirstOrDefault(after.Nodes.ContainsKey);
             var oldText = ParagraphsOf(oldPaper, before, templates);
             var newText = ParagraphsOf(paper, after, templates);
-            foreach (var words in oldText.Except(newText))
+            foreach (var paragraph in oldText.Except(newText))
                 yield return new(
                     step,
                     new(
-                        $"Văn bản “{paper.Name.Vi}” bỏ đoạn: “{words}”",
-                        $"Removed from the paper “{paper.Name.En}”: “{words}”"
+                        $"Văn bản “{paper.Name.Vi}” bỏ đoạn: “{paragraph}”",
+                        $"Removed from the paper “{paper.Name.En}”: “{paragraph}”"
                     )
                 );
-            foreach (var words in newText.Except(oldText))
+            foreach (var paragraph in newText.Except(oldText))
                 yield return new(
                     step,
                     new(
-                        $"Văn bản “{paper.Name.Vi}” thêm đoạn: “{words}”",
-                        $"Added to the paper “{paper.Name.En}”: “{words}”"
+                        $"Văn bản “{paper.Name.Vi}” thêm đoạn: “{paragraph}”",
+                        $"Added to the paper “{paper.Name.En}”: “{paragraph}”"
                     )
                 );
         }
@@ -38,7 +38,7 @@ public static class WordingChanges
 
     private static string[] ParagraphsOf(PrintedPaper paper, Definition definition, TemplateTexts templates)
     {
-        var html = paper.OwnTextIn(definition) ?? templates[paper.Template ?? TemplateTexts.Plain] ?? "";
+        var html = paper.InlineTemplateIn(definition) ?? templates[paper.Template ?? TemplateTexts.DefaultTemplate] ?? "";
         return new ReadableText((definition, paper)).ParagraphsOf(html);
     }
 }

@@ -14,7 +14,7 @@ public sealed record RatingRow(
     int UnderReview
 )
 {
-    public static readonly RatingRow Nobody = new(
+    public static readonly RatingRow Empty = new(
         "",
         ImmutableSortedDictionary<string, int>.Empty,
         ImmutableSortedDictionary<string, int>.Empty,
@@ -22,7 +22,7 @@ public sealed record RatingRow(
     );
 
     /// <summary>Returns how many have one of the given grades.</summary>
-    public static int Rated(ImmutableSortedDictionary<string, int> counts, IEnumerable<string> grades) =>
+    public static int CountWithGrades(ImmutableSortedDictionary<string, int> counts, IEnumerable<string> grades) =>
         grades.Sum(grade => counts.GetValueOrDefault(grade));
 }
 
@@ -36,19 +36,19 @@ public static class RatingTable
         Func<OrganisationId, string?> keyOf
     )
     {
-        var now = year.ToLookup(count => keyOf(count.Place));
-        var then = before.ToLookup(count => keyOf(count.Place));
+        var thisYear = year.ToLookup(count => keyOf(count.Place));
+        var previousYear = before.ToLookup(count => keyOf(count.Place));
         return
         [
-            .. now.Select(group => group.Key)
-                .Concat(then.Select(group => group.Key))
+            .. thisYear.Select(group => group.Key)
+                .Concat(previousYear.Select(group => group.Key))
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)
                 .Select(key => new RatingRow(
                     key,
-                    Sum(now[key]),
-                    Sum(then[key]),
-                    now[key].Sum(count => count.UnderReview)
+                    Sum(thisYear[key]),
+                    Sum(previousYear[key]),
+                    thisYear[key].Sum(count => count.UnderReview)
                 )),
         ];
     }

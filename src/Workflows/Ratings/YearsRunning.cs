@@ -22,18 +22,18 @@ public enum AwardStanding
 /// <param name="Missing">the year that the register does not have</param>
 public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missing = null)
 {
-    public const string Best = "excellent";
+    public const string BestGrade = "excellent";
 
     /// <summary>Counts back from a year. A year without a row is a gap until somebody adds it, not an exemption.</summary>
-    /// <param name="lastAward">the last year that an earlier award of this kind covered</param>
+    /// <param name="lastAwardYear">the last year that an earlier award of this kind covered</param>
     /// <param name="needed">the required number of consecutive years</param>
-    public static YearsRunning Count(IEnumerable<RatedYear> ratings, int? lastAward, int year, int needed)
+    public static YearsRunning Count(IEnumerable<RatedYear> ratings, int? lastAwardYear, int year, int needed)
     {
         var years = ratings.GroupBy(rated => rated.Year).ToDictionary(same => same.Key, same => same.Last());
         var run = RunFrom(year);
         if (run >= needed)
             return new(
-                Enumerable.Range(year - run + 1, run).Any(index => years[index].IsUnderReview)
+                Enumerable.Range(year - run + 1, run).Any(runYear => years[runYear].IsUnderReview)
                     ? AwardStanding.Waits
                     : AwardStanding.Due,
                 run
@@ -42,7 +42,7 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
         var gap = year - run;
         return
             !years.ContainsKey(gap)
-            && !(gap <= lastAward)
+            && !(gap <= lastAwardYear)
             && run + 1 + RunFrom(gap - 1) >= needed
             && years.Keys.Any(before => before < gap)
             ? new(AwardStanding.Incomplete, run, gap)
@@ -52,7 +52,7 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
         {
             var count = 0;
             while (
-                years.TryGetValue(last - count, out var rated) && rated.Grade == Best && !(last - count <= lastAward)
+                years.TryGetValue(last - count, out var rated) && rated.Grade == BestGrade && !(last - count <= lastAwardYear)
             )
                 count++;
             return count;

@@ -10,7 +10,7 @@ namespace Procedures.Records;
 public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, OrganisationId? Organisation)
 {
     /// <summary>The value that names the keeping organisation.</summary>
-    public const string Keeper = "keptBy";
+    public const string KeeperField = "keptBy";
 
     /// <summary>What a row has beside the fields of its kind.</summary>
     internal static readonly ImmutableArray<string> Columns =
@@ -18,7 +18,7 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
         "id",
         "from",
         "to",
-        Keeper,
+        KeeperField,
         "member",
         "name",
         "sex",
@@ -27,7 +27,7 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
 
     public Value this[string field] => Value.GetValue(Record.Data, field);
 
-    public OrganisationId? KeptBy => this[Keeper].Whole is { } id ? new(id) : null;
+    public OrganisationId? KeptBy => this[KeeperField].Whole is { } id ? new(id) : null;
 
     /// <summary>Equal for all records about one member or one organisation.</summary>
     public (PersonId? Person, OrganisationId? Organisation) Subject => (Member?.Id, Organisation);
@@ -52,7 +52,7 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
     }
 
     /// <summary>Returns the latest record for each combination of subject, keeping organisation and keys.</summary>
-    internal static IEnumerable<KeptRecord> WithoutFollower(IEnumerable<KeptRecord> records, RecordRule kind) =>
+    internal static IEnumerable<KeptRecord> LatestOfEachSeries(IEnumerable<KeptRecord> records, RecordRule kind) =>
         records
             .GroupBy(record => (record.Subject, record.KeptBy, record.Key(kind)))
             .Select(series => series.MaxBy(record => (record.Record.From, record.Record.Id))!);

@@ -8,14 +8,14 @@ public static class OfficeRecords
 {
     private const string Prefix = "record.";
 
-    public static string RuleOf(string kind) => Prefix + kind;
+    public static string RuleIdOf(string kind) => Prefix + kind;
 
     /// <summary>
     /// Returns a kind that the office has defined. Null for an unknown or a built-in kind, so that no rule can redefine
     /// a built-in kind such as sanctions.
     /// </summary>
-    public static RecordRule? OfficeKind(this RuleBook rules, string kind, DateOnly on) =>
-        RecordKinds.Find(kind) is null && rules.TryAt(RuleOf(kind), on, out var rule)
+    public static RecordRule? FindOfficeKind(this RuleBook rules, string kind, DateOnly on) =>
+        RecordKinds.Find(kind) is null && rules.TryAt(RuleIdOf(kind), on, out var rule)
             ? rule.Content as RecordRule
             : null;
 
@@ -23,13 +23,13 @@ public static class OfficeRecords
     public static IEnumerable<(string Id, RecordRule Rule)> OfficeKinds(this RuleBook rules, DateOnly on)
     {
         foreach (var kind in rules.All.Select(KindOf).OfType<string>().Distinct())
-            if (rules.OfficeKind(kind, on) is { } rule)
+            if (rules.FindOfficeKind(kind, on) is { } rule)
                 yield return (kind, rule);
     }
 
     /// <summary>A built-in kind or one of the office.</summary>
-    public static RecordKind? AnyKind(this RuleBook rules, string kind, DateOnly on) =>
-        RecordKinds.Find(kind) ?? rules.OfficeKind(kind, on)?.AsKind(kind);
+    public static RecordKind? FindAnyKind(this RuleBook rules, string kind, DateOnly on) =>
+        RecordKinds.Find(kind) ?? rules.FindOfficeKind(kind, on)?.AsKind(kind);
 
     /// <summary>The kinds that only some posts may read, on any day.</summary>
     internal static IEnumerable<string> RestrictedKinds(this RuleBook rules) =>

@@ -28,37 +28,37 @@ public sealed class RecordCounter(
     }
 
     /// <summary>Returns the options of a choice field; empty for any other field.</summary>
-    public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.List(Rule(kind.Field(field)?.Options));
+    public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.List(FindRule(kind.Field(field)?.Options));
 
     private RecordCount Measure(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
     {
-        var matches = Filter(figure);
+        var matches = BuildFilter(figure);
         var begun = records.Where(record => matches(record) && period.Covers(record.Record.From));
         var inForce = records.Where(record => matches(record) && record.IsInForce(Day));
-        var last = KeptRecord
-            .WithoutFollower(records, kind)
+        var latestOfSeries = KeptRecord
+            .LatestOfEachSeries(records, kind)
             .Where(record => matches(record) && !record.IsOfFormerMember);
         // an office may choose any count rule, so the amount is limited to keep the dates valid
         var amount = Math.Min(CountOf(figure.Rule), Day.Year - 1);
         return figure.Measure switch
         {
-            RecordMeasure.Begun => Listed(begun),
+            RecordMeasure.Begun => CountRecords(begun),
             RecordMeasure.Sum => Sum(figure, [.. begun]),
-            RecordMeasure.Holders => Holders(inForce),
-            RecordMeasure.Women => Share(inForce, member => member.Sex == "female"),
-            RecordMeasure.Young => Share(inForce, member => member.BirthDate > Day.AddYears(-amount)),
-            RecordMeasure.Vacant => Vacant(figure.Field ?? "", inForce),
-            RecordMeasure.Ending => Listed(
-                last.Where(record => record.Record.To >= Day && record.Record.To <= Day.AddMonths(amount))
+            RecordMeasure.Holders => CountHolders(inForce),
+            RecordMeasure.Women => CountShare(inForce, member => member.Sex == "female"),
+            RecordMeasure.Young => CountShare(inForce, member => member.BirthDate > Day.AddYears(-amount)),
+            RecordMeasure.Vacant => CountVacant(figure.Field ?? "", inForce),
+            RecordMeasure.Ending => CountRecords(
+                latestOfSeries.Where(record => record.Record.To >= Day && record.Record.To <= Day.AddMonths(amount))
             ),
-            RecordMeasure.Ended => Listed(last.Where(record => record.Record.To < Day)),
-            RecordMeasure.Coverage => Coverage(inForce),
-            RecordMeasure.Due => Due(figure, begun),
+            RecordMeasure.Ended => CountRecords(latestOfSeries.Where(record => record.Record.To < Day)),
+            RecordMeasure.Coverage => CountCoverage(inForce),
+            RecordMeasure.Due => CountDue(figure, begun),
         };
     }
 
     /// <summary>An office names an option by its Vietnamese label, and a file may name it by its id.</summary>
-    private Func<KeptRecord, bool> Filter(RecordFigure figure)
+    private Func<KeptRecord, bool> BuildFilter(RecordFigure figure)
     {
         if (figure.Where is not { } field)
             return _ => true;
@@ -68,22 +68,22 @@ public sealed class RecordCounter(
         return record => record[field].Print() == wanted;
     }
 
-    private static RecordCount Listed(IEnumerable<KeptRecord> records)
+    private static RecordCount CountRecords(IEnumerable<KeptRecord> records)
     {
         var listed = records.ToImmutableArray();
         return new(listed.Length) { Records = listed };
     }
 
-    private static RecordCount Holders(IEnumerable<KeptRecord> records)
+    private static RecordCount CountHolders(IEnumerable<KeptRecord> records)
     {
         var listed = records.ToImmutableArray();
         return new(listed.DistinctBy(record => record.Subject).Count()) { Records = listed };
     }
 
-    private static RecordCount Share(IEnumerable<KeptRecord> records, Func<MemberRecord, bool> counts) =>
-        Holders(records.Where(record => record.Member is { } member && counts(member))) with
+    private static RecordCount CountShare(IEnumerable<KeptRecord> records, Func<MemberRecord, bool> isCounted) =>
+        CountHolders(records.Where(record => record.Member is { } member && isCounted(member))) with
         {
-            Whole = Holders(records).Number,
+            Whole = CountHolders(records).Number,
         };
 
     private static RecordCount Sum(RecordFigure figure, ImmutableArray<KeptRecord> records)
@@ -92,7 +92,7 @@ public sealed class RecordCounter(
         return new(SumOf(figure.Field) ?? 0, SumOf(figure.Over)) { Records = records };
     }
 
-    private RecordCount Vacant(string field, IEnumerable<KeptRecord> records)
+    private RecordCount CountVacant(string field, IEnumerable<KeptRecord> records)
     {
         var usedOptions = records.Select(record => record[field].Print());
         ImmutableArray<Text> vacant =
@@ -102,25 +102,25 @@ public sealed class RecordCounter(
         return new(vacant.Length) { Missing = vacant };
     }
 
-    private RecordCount Coverage(IEnumerable<KeptRecord> records)
+    private RecordCount CountCoverage(IEnumerable<KeptRecord> records)
     {
         var committees = directory
             .WithinAt(unit, Day)
             .Where(id => directory.ParentAt(id, Day) == unit && !OrganisationTypes.IsCell(directory.TypeAt(id, Day)))
             .ToArray();
-        var ofCommittee = records.ToLookup(record => record.Organisation);
-        var without = committees.Where(id => !ofCommittee.Contains(id));
-        return Holders(committees.SelectMany(id => ofCommittee[id])) with
+        var recordsByCommittee = records.ToLookup(record => record.Organisation);
+        var uncovered = committees.Where(id => !recordsByCommittee.Contains(id));
+        return CountHolders(committees.SelectMany(id => recordsByCommittee[id])) with
         {
             Whole = committees.Length,
-            Missing = [.. without.Select(directory.LabelOf)],
+            Missing = [.. uncovered.Select(directory.LabelOf)],
         };
     }
 
     /// <summary>A record counts once per organisation and day. One holder's extra records do not make up for another's missing ones.</summary>
-    private RecordCount Due(RecordFigure figure, IEnumerable<KeptRecord> records)
+    private RecordCount CountDue(RecordFigure figure, IEnumerable<KeptRecord> records)
     {
-        var ofHolder = records.ToLookup(record => record[figure.Field ?? ""].Whole);
+        var recordsByHolder = records.ToLookup(record => record[figure.Field ?? ""].Whole);
         var provincial = directory.Committee(directory.Root, Day).Select(seat => seat.Person).ToHashSet();
         var holders = directory
             .WithinAt(unit, Day)
@@ -133,7 +133,7 @@ public sealed class RecordCounter(
         {
             var rule = provincial.Contains(posts.Key) ? figure.ProvinceRule ?? figure.Rule : figure.Rule;
             var due = CountOf(rule) * WholeMonthsOf([.. posts]) / 12;
-            var done = Listed(ofHolder[posts.Key.Value].DistinctBy(record => (record.Subject, record.Record.From)));
+            var done = CountRecords(recordsByHolder[posts.Key.Value].DistinctBy(record => (record.Subject, record.Record.From)));
             parts.Add((new Text(posts.First().Name), done with { Whole = due }));
         }
         var counted = parts.Sum(part => Math.Min(part.Count.Number, part.Count.Whole!.Value));
@@ -159,7 +159,7 @@ public sealed class RecordCounter(
         return months;
     }
 
-    private int CountOf(string? rule) => (Rule(rule)?.Content as CountRule)?.Count ?? 0;
+    private int CountOf(string? rule) => (FindRule(rule)?.Content as CountRule)?.Count ?? 0;
 
-    private RuleValue? Rule(string? id) => id is not null && rules.TryAt(id, Day, out var value) ? value : null;
+    private RuleValue? FindRule(string? id) => id is not null && rules.TryAt(id, Day, out var value) ? value : null;
 }

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Requests;
 
-/// <summary>The form of a unit's answer. The questions are data of the case, so <see cref="With"/> adds their fields.</summary>
+/// <summary>The form of a unit's answer. The questions are data of the case, so <see cref="WithQuestions"/> adds their fields.</summary>
 internal sealed record AnswerStep : TaskStep
 {
     internal AnswerStep(TaskStep configured)
@@ -15,7 +15,7 @@ internal sealed record AnswerStep : TaskStep
     internal override ImmutableArray<string> Uncorrectable => [RequestFields.PassTo, RequestFields.PassDue];
 
     /// <summary>Returns the step with a field for each question that is asked, after the guidance.</summary>
-    internal AnswerStep With(ImmutableArray<Question> questions) =>
+    internal AnswerStep WithQuestions(ImmutableArray<Question> questions) =>
         this with
         {
             HasQuestions = true,
@@ -39,7 +39,7 @@ internal sealed record AnswerStep : TaskStep
     }
 
     /// <summary>What was typed before the unit decided to pass the request on is not its answer.</summary>
-    internal override JsonElement Recorded(JsonElement data, Settled settled) =>
+    internal override JsonElement DataToStore(JsonElement data, Settled settled) =>
         settled.Outcome == RequestSteps.PassOn
             ? FormFields.Build(data.EnumerateObject().Where(value => Uncorrectable.Contains(value.Name)))
             : data;

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Requests;
 
-/// <summary>The paths of the values that a request gives to its campaign. An answer gets those in <see cref="OfAnswer"/>.</summary>
+/// <summary>The paths of the values that a request gives to its campaign. An answer gets those in <see cref="AnswerReferences"/>.</summary>
 public static class AskedValues
 {
     /// <summary>The rows of <see cref="RequestFields.Questions"/>, and the officer's guidance.</summary>
@@ -22,7 +22,7 @@ public static class AskedValues
     internal const string Scope = "asked.scope",
         Units = "asked.units";
 
-    internal static readonly ImmutableArray<Reference> OfAnswer =
+    internal static readonly ImmutableArray<Reference> AnswerReferences =
     [
         .. new[] { Questions, Note, Asker, FirstAsker, PassesOn, Consultation.AskedBy, AnswerWorkflow.Number }.Select(
             path => Reference.Path(path)
@@ -42,7 +42,7 @@ public static class AskedValues
         Value.From(given[AnswerWorkflow.Until]).Day ?? default;
 
     /// <summary>Whether the units of a request's campaign were chosen one by one.</summary>
-    public static bool AreChosen(ImmutableSortedDictionary<string, JsonElement> given) => given.ContainsKey(Units);
+    public static bool HasChosenUnits(ImmutableSortedDictionary<string, JsonElement> given) => given.ContainsKey(Units);
 
     internal static Value GetValue(CaseState answer, string path) =>
         Campaigns.GivenValues.GetValue(answer.Parent?.Given, path) ?? Value.Empty;

@@ -45,13 +45,13 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
     public Field ToField() =>
         Kind switch
         {
-            QuestionKind.Number => Required(FieldType.Number),
-            QuestionKind.Choice => Required(FieldType.Choice) with
+            QuestionKind.Number => RequiredField(FieldType.Number),
+            QuestionKind.Choice => RequiredField(FieldType.Choice) with
             {
                 Options = [.. Options.Select(option => new FieldOption(option.Id, new(option.Name)))],
             },
-            QuestionKind.Text => Required(FieldType.LongText),
-            QuestionKind.File => Required(FieldType.File),
+            QuestionKind.Text => RequiredField(FieldType.LongText),
+            QuestionKind.File => RequiredField(FieldType.File),
             QuestionKind.Table => new(Id, FieldType.Repeat, new(Text))
             {
                 // a key field is never collapsed on the page
@@ -62,7 +62,7 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
             },
         };
 
-    private Field Required(FieldType type) => new(Id, type, new(Text)) { Required = true };
+    private Field RequiredField(FieldType type) => new(Id, type, new(Text)) { Required = true };
 
     private static Field FieldOf(QuestionColumn column) =>
         new(column.Id, column.IsNumber ? FieldType.Number : FieldType.Text, new(column.Name))
@@ -95,11 +95,11 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
     /// <summary>A column that is named in both lists is a number, in its place among the texts.</summary>
     private static ImmutableArray<QuestionColumn> ColumnsOf(string[] texts, string[] numbers)
     {
-        var alike = StringComparer.OrdinalIgnoreCase;
-        var names = texts.Concat(numbers.Except(texts, alike));
+        var ignoreCase = StringComparer.OrdinalIgnoreCase;
+        var names = texts.Concat(numbers.Except(texts, ignoreCase));
         return
         [
-            .. names.Select((name, index) => new QuestionColumn($"c{index + 1}", name, numbers.Contains(name, alike))),
+            .. names.Select((name, index) => new QuestionColumn($"c{index + 1}", name, numbers.Contains(name, ignoreCase))),
         ];
     }
 

@@ -14,14 +14,14 @@ internal sealed class RequestActs(Run run) : RunPart(run)
     /// A request that opens with its questions is sent in the same command. So is a request that goes through a
     /// committee.
     /// </summary>
-    internal void Begin(OpenCase open)
+    internal void Begin(OpenCase openCase)
     {
         if (Definition.RequestRole is not { } role || State.WorkItems.Values.FirstOrDefault() is not { } item)
             return;
-        if (role == RequestRole.Asks && open.Data.Property(RequestFields.Questions) is not null)
-            Send(item, RequestSteps.Send, open.Data);
+        if (role == RequestRole.Asks && openCase.Data.Property(RequestFields.Questions) is not null)
+            Send(item, RequestSteps.Send, openCase.Data);
         else if (role == RequestRole.Answers && PassesOn)
-            Send(item, RequestSteps.PassOn, Run.Offers.Offer(item, typed: null, isLike: true).Prefill);
+            Send(item, RequestSteps.PassOn, Run.Offers.Offer(item, typed: null, isRepeatedRow: true).Prefill);
     }
 
     private bool PassesOn =>
@@ -47,10 +47,10 @@ internal sealed class RequestActs(Run run) : RunPart(run)
     }
 
     /// <summary>Opens the next request when the wait for it ends. A chosen unit that has merged is asked through its successor.</summary>
-    internal void RepeatAfter(string wait)
+    internal void RepeatAfter(string waitStepId)
     {
         if (
-            wait != RequestSteps.Repeat
+            waitStepId != RequestSteps.Repeat
             || Definition.RequestRole is not RequestRole.Asks
             || State.Visits.GetValueOrDefault(RequestSteps.Ask) is not { Record: { } record } sent
             || Facts.Organisations.Get(State.Organisation).Dissolved < Today
@@ -63,12 +63,12 @@ internal sealed class RequestActs(Run run) : RunPart(run)
         form[RequestFields.Due] = series.DueIfSentOn(Today, request.Rhythm, Calendar).ToIso();
         if (request.Scope == RequestScope.Chosen)
             form[RequestFields.Units] = new JsonArray([
-                .. UnitsToday(request.Units).Select(unit => new JsonObject { [RequestFields.Unit] = unit.Value }),
+                .. ResolveCurrentUnits(request.Units).Select(unit => new JsonObject { [RequestFields.Unit] = unit.Value }),
             ]);
-        Emit(new OtherOpened(wait, Definition.Id, State.Organisation, State.Subject, Settled.Recorded(form)));
+        Emit(new OtherOpened(waitStepId, Definition.Id, State.Organisation, State.Subject, Settled.SerializeRecord(form)));
     }
 
-    private IEnumerable<OrganisationId> UnitsToday(ImmutableArray<OrganisationId> chosen)
+    private IEnumerable<OrganisationId> ResolveCurrentUnits(ImmutableArray<OrganisationId> chosen)
     {
         var tree = Facts.Organisations;
         var units = chosen

@@ -41,17 +41,17 @@ public sealed record RequestAnswer
     /// <summary>Returns the answer that a case holds now.</summary>
     public static RequestAnswer FromCase(CaseState @case)
     {
-        var own = @case.Visits.GetValueOrDefault(RequestSteps.Answer);
-        var isPassedOn = own?.Outcome == RequestSteps.PassOn;
-        var sent = isPassedOn ? @case.Visits.GetValueOrDefault(RequestSteps.SumUp) : own;
-        if (sent is not { Lapsed: false })
-            return new() { IsPassedOn = isPassedOn, IsReturned = sent is not null };
+        var answerVisit = @case.Visits.GetValueOrDefault(RequestSteps.Answer);
+        var isPassedOn = answerVisit?.Outcome == RequestSteps.PassOn;
+        var sendingVisit = isPassedOn ? @case.Visits.GetValueOrDefault(RequestSteps.SumUp) : answerVisit;
+        if (sendingVisit is not { Lapsed: false })
+            return new() { IsPassedOn = isPassedOn, IsReturned = sendingVisit is not null };
         return new()
         {
             IsSent = true,
             IsPassedOn = isPassedOn,
-            Values = isPassedOn ? null : ValuesIn(sent.Data, AskedValues.QuestionsOf(@case)),
-            Note = Value.TextAt(sent.Data, RequestFields.Note),
+            Values = isPassedOn ? null : ValuesIn(sendingVisit.Data, AskedValues.QuestionsOf(@case)),
+            Note = Value.TextAt(sendingVisit.Data, RequestFields.Note),
         };
     }
 

@@ -14,7 +14,7 @@ namespace Procedures.Requests;
 internal sealed record RequestCollection : SubCases
 {
     /// <summary>The term of the workflow that says when a request ends if nobody closes it.</summary>
-    private const string TakenUntil = "terms.takenUntil";
+    private const string TakenUntilPath = "terms.takenUntil";
 
     /// <param name="answer">the workflow of an answer; null: the step is in that workflow, which <paramref name="procedure"/> names</param>
     [System.Diagnostics.CodeAnalysis.SetsRequiredMembers]
@@ -32,7 +32,7 @@ internal sealed record RequestCollection : SubCases
                         Procedure = procedure,
                         Drawn = answer,
                         For = new OrganisationsIn(
-                            opens.For is OrganisationsIn may ? new All([IsAsked, may.Condition]) : IsAsked
+                            opens.For is OrganisationsIn may ? new All([IsAskedCondition, may.Condition]) : IsAskedCondition
                         ),
                     }
                 ),
@@ -44,13 +44,13 @@ internal sealed record RequestCollection : SubCases
                     Reached = [$"{RequestSteps.Answer}.{RequestSteps.Send}", RequestSteps.SumUp],
                 },
             ],
-            Until = new PathTerm(TakenUntil),
+            Until = new PathTerm(TakenUntilPath),
             Counted = new("đơn vị đã trả lời", "units have answered"),
-            Read = AskedValues.OfAnswer,
+            Read = AskedValues.AnswerReferences,
         };
     }
 
-    private static readonly Condition IsAsked = Condition.Parse(
+    private static readonly Condition IsAskedCondition = Condition.Parse(
         JsonElement.Parse(
             $$"""
             { "any": [
@@ -76,7 +76,7 @@ internal sealed record RequestCollection : SubCases
             base.Arrive(run, token, returned);
     }
 
-    internal override CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today)
+    internal override CampaignLaunched CreateLaunchEvent(CaseState @case, Facts facts, IValues values, DateOnly today)
     {
         var isPassedOn = Id == RequestSteps.Below;
         var form = @case.Visits[isPassedOn ? RequestSteps.Answer : RequestSteps.Ask].Data;
@@ -97,7 +97,7 @@ internal sealed record RequestCollection : SubCases
         };
         var stored = given
             .Where(entry => entry.Value is not null)
-            .ToImmutableSortedDictionary(entry => entry.Key, entry => Settled.Recorded(entry.Value));
+            .ToImmutableSortedDictionary(entry => entry.Key, entry => Settled.SerializeRecord(entry.Value));
         return new(Id, request.Name, today, stored, [CaseJson.Empty], []);
 
         JsonElement? Inherited(string path) =>
@@ -110,7 +110,7 @@ internal sealed record RequestCollection : SubCases
             $"Đã trả lời {counts.Done}/{counts.Scope}",
             $"{Numbers.Format(counts.Done).En} of {Numbers.Format(counts.Scope).En} have answered"
         );
-        if (context.StoredValues.GetValue(TakenUntil).Day < context.Today)
+        if (context.StoredValues.GetValue(TakenUntilPath).Day < context.Today)
             return new(Incomplete, words) { Brings = [new AskingEnded(Id, Answered: true)] };
         var isFirstTimeComplete = counts is { Open: 0, Done: > 0 } && !context.Case.Visits.ContainsKey(Id);
         return isFirstTimeComplete ? new(Complete, words) : null;

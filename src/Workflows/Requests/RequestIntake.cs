@@ -38,7 +38,7 @@ internal sealed record RequestIntake : Intake
         var series = SeriesOfRepetition(context) ?? new(context.By.Person, context.Today, request.Due);
         return settled with
         {
-            Record = Settled.Recorded(series with { NextOn = series.NextAfter(context.Today, request.Rhythm) }),
+            Record = Settled.SerializeRecord(series with { NextOn = series.NextAfter(context.Today, request.Rhythm) }),
         };
     }
 
@@ -53,8 +53,8 @@ internal sealed record RequestIntake : Intake
         foreach (var (index, question) in request.Questions.Index())
             if (ErrorIn(question) is { } error)
                 errors.Add($"{RequestFields.Questions}[{index}].{RequestFields.Items}", error);
-        if (!errors.Has(RequestFields.Units) && ErrorInUnits(request, context) is { } ofUnits)
-            errors.Add(request.Scope == RequestScope.Chosen ? RequestFields.Units : RequestFields.Scope, ofUnits);
+        if (!errors.Has(RequestFields.Units) && ErrorInUnits(request, context) is { } unitsError)
+            errors.Add(request.Scope == RequestScope.Chosen ? RequestFields.Units : RequestFields.Scope, unitsError);
     }
 
     private static Text? ErrorIn(Question question)

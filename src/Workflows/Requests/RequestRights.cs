@@ -10,14 +10,14 @@ public static class RequestRights
     public static OrganisationId[] CommitteesOf(PersonId person, OrganisationDirectory tree, DateOnly day) =>
         [
             .. tree.PostsOf(person, day)
-                .Where(post => Asks(post.Role, tree.Roles))
+                .Where(post => MayAsk(post.Role, tree.Roles))
                 .Select(post => post.Organisation)
                 .Where(unit => !OrganisationTypes.IsCell(tree.TypeAt(unit, day)))
                 .Distinct()
                 .OrderBy(unit => tree.AncestorsAt(unit, day).Count),
         ];
 
-    private static bool Asks(string role, Roles roles) =>
+    private static bool MayAsk(string role, Roles roles) =>
         roles.May(role, PostRight.Lead) || roles.IsInspection(role) || role is Roles.Clerk or Roles.PropagandaOfficer;
 
     /// <summary>Whether the person works for a committee above the unit that answers, up to the one whose request it is.</summary>

@@ -14,7 +14,7 @@ public static class RequestWorkflow
     /// <summary>
     /// Returns the workflow as one case sees it. The form of an answer gets a field for each question. Any other workflow stays as it is.
     /// </summary>
-    public static Definition For(this Definition definition, CaseState? @case)
+    public static Definition ForCase(this Definition definition, CaseState? @case)
     {
         if (
             @case is null
@@ -22,7 +22,7 @@ public static class RequestWorkflow
             || definition.Nodes.GetValueOrDefault(RequestSteps.Answer) is not AnswerStep { HasQuestions: false } step
         )
             return definition;
-        var asked = step.With(AskedValues.QuestionsOf(@case));
+        var asked = step.WithQuestions(AskedValues.QuestionsOf(@case));
         return definition with
         {
             Nodes = definition.Nodes.ToFrozenDictionary(
@@ -37,7 +37,7 @@ public static class RequestWorkflow
     {
         if (!request.Flag)
             return null;
-        if (head.Id.Contains(ProcedureHead.Within, StringComparison.Ordinal))
+        if (head.Id.Contains(ProcedureHead.StepSeparator, StringComparison.Ordinal))
             return RequestRole.Answers;
         if (
             nodes.GetValueOrDefault(RequestSteps.Ask) is Intake form
@@ -46,7 +46,7 @@ public static class RequestWorkflow
             && nodes.GetValueOrDefault(RequestSteps.Collect) is Consultation { AtOnce: true }
         )
             return RequestRole.Asks;
-        request.Error(
+        request.ReportError(
             "Yêu cầu báo cáo phải giữ bước soạn yêu cầu, với câu hỏi và hạn bắt buộc, và bước các đơn vị trả lời tự chạy.",
             "A request must keep its first form, with the questions and the deadline required, and its automatic consultation."
         );
@@ -58,20 +58,20 @@ public static class RequestWorkflow
         (role, step) switch
         {
             (RequestRole.Asks, Intake { Id: RequestSteps.Ask } form) => new RequestIntake(form),
-            (RequestRole.Asks, Consultation { Id: RequestSteps.Collect } asking) => Collecting(
-                asking,
-                head.Get(step.Id)
+            (RequestRole.Asks, Consultation { Id: RequestSteps.Collect } consultation) => CreateCollection(
+                consultation,
+                head.ForStep(step.Id)
             ),
             (RequestRole.Answers, TaskStep { Id: RequestSteps.Answer } form) => new AnswerStep(form),
             (RequestRole.Answers, Consultation passing) => new RequestCollection(passing, head.Id, answer: null),
-            _ => step.Within(head),
+            _ => step.InProcedure(head),
         };
 
-    private static RequestCollection Collecting(Consultation asking, ProcedureHead head) =>
-        new(asking, head.Id, WorkflowDocument.Parse(AnswerTo(asking, head).ToJsonString()).ToDefinition());
+    private static RequestCollection CreateCollection(Consultation consultation, ProcedureHead head) =>
+        new(consultation, head.Id, WorkflowDocument.Parse(BuildAnswerWorkflow(consultation, head).ToJsonString()).ToDefinition());
 
     /// <summary>The consultation says who answers, who is reminded, and which fields follow the questions.</summary>
-    private static JsonNode AnswerTo(Consultation asking, ProcedureHead head)
+    private static JsonNode BuildAnswerWorkflow(Consultation consultation, ProcedureHead head)
     {
         using var template = typeof(RequestWorkflow).Assembly.GetManifestResourceStream(Template)!;
         var workflow = JsonNode.Parse(template)!;
@@ -85,14 +85,14 @@ public static class RequestWorkflow
             .ToDictionary(step => (string)step!["id"]!, step => step!);
         foreach (var form in new[] { steps[RequestSteps.Answer], steps[RequestSteps.SumUp] })
         {
-            form["who"] = AnswerWorkflow.Who(asking.Asked);
-            form["deadline"]!["ladder"] = asking.Asked.Ladder;
+            form["who"] = AnswerWorkflow.RespondentsOf(consultation.Asked);
+            form["deadline"]!["ladder"] = consultation.Asked.Ladder;
             var fields = (form["fields"] ??= new JsonArray()).AsArray();
-            foreach (var field in asking.Asked.Fields)
+            foreach (var field in consultation.Asked.Fields)
                 fields.Add(field?.DeepClone());
         }
-        steps[RequestSteps.Below]["deadline"] = asking.AnswerWithin;
-        steps[AllAnswered]["to"] = AnswerWorkflow.Who(asking.Asked);
+        steps[RequestSteps.Below]["deadline"] = consultation.AnswerWithin;
+        steps[AllAnswered]["to"] = AnswerWorkflow.RespondentsOf(consultation.Asked);
         return workflow;
     }
 }

@@ -43,8 +43,8 @@ public sealed record LegalBasis(string Type, string Issuer, string Number, DateO
     /// <summary>As a document is cited in Vietnamese: "208-QĐ/TW, 26-7-2026".</summary>
     public override string ToString()
     {
-        var own = string.Create(CultureInfo.InvariantCulture, $"{Number}, {Date:d-M-yyyy}");
-        return ReplacedBy is null ? own : own + Arrow + ReplacedBy;
+        var numberAndDate = string.Create(CultureInfo.InvariantCulture, $"{Number}, {Date:d-M-yyyy}");
+        return ReplacedBy is null ? numberAndDate : numberAndDate + Arrow + ReplacedBy;
     }
 
     /// <summary>Removes the later text from the end of a sentence that cites a replaced one.</summary>

@@ -50,7 +50,7 @@ public sealed record RecordRule(string Vi, string En, bool OfOrganisations = fal
                 .. Fields.Select(field =>
                     (field.Id, field.Type == RecordField.Choice ? "text" : field.Type, field.Name)
                 ),
-                (KeptRecord.Keeper, "organisation", new Text("Nơi giữ sổ", "Kept by")),
+                (KeptRecord.KeeperField, "organisation", new Text("Nơi giữ sổ", "Kept by")),
             ]
         )
         {

@@ -15,7 +15,7 @@ public sealed record Generation(string Type, string Number, DateOnly Date, strin
         new(basis.Type, basis.Number, basis.Date, basis.Issuer, null);
 
     /// <summary>Whether both have the same number and date.</summary>
-    public bool Is(Generation? other) => Number == other?.Number && Date == other.Date;
+    public bool IsSameAs(Generation? other) => Number == other?.Number && Date == other.Date;
 
     public LegalBasis AsBasis(string? article) => new(Type, Issuer, Number, Date, article, null);
 }
@@ -68,44 +68,44 @@ public sealed class Regulations
         );
 
     /// <summary>Adds the office's editions. For a shipped edition, the office's first day counts.</summary>
-    public Regulations Over(OverrideSet overrides)
+    public Regulations WithOverrides(OverrideSet overrides)
     {
-        var own = UploadedEdition.List(overrides);
-        if (own.Count == 0)
+        var uploaded = UploadedEdition.List(overrides);
+        if (uploaded.Count == 0)
             return this;
         var all = regulations.Select(generations => generations.ToList()).ToList();
-        foreach (var (edition, named) in own.Select(history => history.Latest))
+        foreach (var (edition, named) in uploaded.Select(history => history.Latest))
         {
-            var isKnown = all.Exists(generations => generations.Exists(known => known.Is(named)));
-            var corrected = own.FirstOrDefault(history => history.WasCalled(named))?.Latest.Edition;
+            var isKnown = all.Exists(generations => generations.Exists(known => known.IsSameAs(named)));
+            var corrected = uploaded.FirstOrDefault(history => history.HasOrHadNumberAndDateOf(named))?.Latest.Edition;
             var replaced = isKnown ? named : corrected ?? named;
             var first = replaced ?? edition;
-            if (!all.Exists(generations => generations.Exists(first.Is)))
+            if (!all.Exists(generations => generations.Exists(first.IsSameAs)))
                 all.Add([first]);
-            foreach (var generations in all.Where(known => known.Exists(first.Is) || known.Exists(edition.Is)))
+            foreach (var generations in all.Where(known => known.Exists(first.IsSameAs) || known.Exists(edition.IsSameAs)))
             {
-                generations.RemoveAll(edition.Is);
+                generations.RemoveAll(edition.IsSameAs);
                 generations.Insert(generations.FindLastIndex(earlier => earlier.Date <= edition.Date) + 1, edition);
             }
         }
-        return new([.. all.Select(generations => generations.ToArray())], own);
+        return new([.. all.Select(generations => generations.ToArray())], uploaded);
     }
 
     /// <summary>
     /// Finds the regulation with an edition that matches, and returns its edition in force on the date.
     /// </summary>
     /// <returns>Null if no regulation has such a generation, or none is in force yet.</returns>
-    public Generation? InForce(Func<Generation, bool> isNamed, DateOnly day) =>
+    public Generation? FindInForce(Func<Generation, bool> isNamed, DateOnly day) =>
         places
             .Values.FirstOrDefault(place => isNamed(place.Named))
             ?.Generations.LastOrDefault(generation => generation.FirstDay <= day);
 
     /// <summary>Returns the later text that is in force on the day in place of a basis, or null.</summary>
-    public Generation? Replacing(LegalBasis? basis, DateOnly day) =>
-        After(basis).LastOrDefault(generation => generation.FirstDay <= day);
+    public Generation? FindReplacement(LegalBasis? basis, DateOnly day) =>
+        SuccessorsOf(basis).LastOrDefault(generation => generation.FirstDay <= day);
 
     /// <summary>The editions that replace a basis sooner or later, oldest first.</summary>
-    public IEnumerable<Generation> After(LegalBasis? basis) =>
+    public IEnumerable<Generation> SuccessorsOf(LegalBasis? basis) =>
         basis is not null && places.TryGetValue((basis.Number, basis.Date), out var place)
             ? place.Generations.Skip(place.FirstLater)
             : [];

@@ -30,16 +30,16 @@ public sealed class RuleBook
     private RuleBook(RuleBook shipped, OverrideSet overrides)
     {
         values = shipped.values;
-        Regulations = shipped.Regulations.Over(overrides);
+        Regulations = shipped.Regulations.WithOverrides(overrides);
         this.overrides = overrides;
         var overrideValues = overrides
             .Entries.Where(entry => entry is { Kind: RuleOverride.Kind, Content: not null })
-            .ToDictionary(entry => entry.Number, RuleOverride.Value);
+            .ToDictionary(entry => entry.Number, RuleOverride.ToRuleValue);
         All = Sort([
             .. shipped.All,
             .. overrides
                 .Keys(RuleOverride.Kind)
-                .SelectMany(key => overrides.Standing(RuleOverride.Kind, key))
+                .SelectMany(key => overrides.CurrentEntriesOf(RuleOverride.Kind, key))
                 .Where(entry => entry.Content is not null)
                 .Select(entry => overrideValues[entry.Number]),
         ]);
@@ -77,7 +77,7 @@ public sealed class RuleBook
 
     /// <summary>Returns the book with the office's overrides. Where an override applies, it replaces the shipped value.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public RuleBook Over(OverrideSet layer) =>
+    public RuleBook WithOverrides(OverrideSet layer) =>
         layer.Keys(RuleOverride.Kind).Any() || layer.Keys(UploadedEdition.Kind).Any() ? new(this, layer) : this;
 
     /// <summary>Returns the book in which these yes-or-no rules have the given values on every day.</summary>
@@ -91,7 +91,7 @@ public sealed class RuleBook
     }
 
     /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
-    public RuleValue? Find(string used) => valuesByRecordedId.GetValueOrDefault(used);
+    public RuleValue? Find(string recordedId) => valuesByRecordedId.GetValueOrDefault(recordedId);
 
     /// <summary>
     /// Reads rule files: <c>{"rules": [{id, version, content: {kind, …}, basis, from, to, scope, state, vi, en,
@@ -120,21 +120,21 @@ public sealed class RuleBook
 
     public bool TryAt(string id, DateOnly on, [NotNullWhen(true)] out RuleValue? value, string? province = null)
     {
-        value = (province is null ? null : InScope(id, province, on)) ?? InScope(id, RuleValue.Country, on);
+        value = (province is null ? null : FindInScope(id, province, on)) ?? FindInScope(id, RuleValue.Country, on);
         if (value is not null && Flags is not null && Flags.TryGetValue(id, out var isOn))
             value = value with { Content = new FlagRule(isOn) };
         return value is not null;
     }
 
     /// <summary>Whether the id is known at all, on any day. For the checks of a definition.</summary>
-    public bool Knows(string id) =>
+    public bool IsKnown(string id) =>
         values.Keys.Any(key => key.Id == id)
-        || overrides.Keys(RuleOverride.Kind).Any(key => RuleOverride.IdOf(key).Id == id);
+        || overrides.Keys(RuleOverride.Kind).Any(key => RuleOverride.ParseKey(key).Id == id);
 
-    private RuleValue? InScope(string id, string scope, DateOnly on)
+    private RuleValue? FindInScope(string id, string scope, DateOnly on)
     {
         if (overrides.Find(RuleOverride.Kind, RuleOverride.Key(id, scope), on) is { } entry)
-            return valuesByRecordedId[RuleOverride.Recorded(entry)];
+            return valuesByRecordedId[RuleOverride.RecordedIdOf(entry)];
         if (!values.TryGetValue((id, scope), out var group))
             return null;
         foreach (var value in group)
@@ -144,7 +144,7 @@ public sealed class RuleBook
     }
 
     private RuleValue WithSuccessor(RuleValue value, DateOnly on) =>
-        Regulations.Replacing(value.Basis, on) is { } later
+        Regulations.FindReplacement(value.Basis, on) is { } later
             ? value with
             {
                 Basis = value.Basis! with { ReplacedBy = later.Number },

@@ -41,8 +41,8 @@ public abstract record RuleContent
     /// <summary>Returns the list unchanged. Refuses an empty list, and a list with the same id twice.</summary>
     private protected static ImmutableArray<T> RequireValidList<T>(ImmutableArray<T> items, Func<T, string> id) =>
         items.IsDefaultOrEmpty ? throw new FormatException($"{typeof(T).Name}: the list is empty")
-        : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } twice
-            ? throw new FormatException($"{typeof(T).Name} {twice.Key} appears twice in a list")
+        : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } duplicate
+            ? throw new FormatException($"{typeof(T).Name} {duplicate.Key} appears twice in a list")
         : items;
 }
 
@@ -106,7 +106,7 @@ public sealed record ExtensionRule(Duration AtMost, int Times, string By) : Rule
 /// <summary>A reminder schedule, which files call a ladder.</summary>
 public sealed record ReminderScheduleRule(ReminderSchedule Ladder) : RuleContent
 {
-    internal override RuleForm Form => RuleForms.Ladder;
+    internal override RuleForm Form => RuleForms.ReminderSchedule;
 }
 
 /// <summary>An upper limit as a share of a number: three tenths of the seats, a fifth of those with a lower grade.</summary>
@@ -128,7 +128,7 @@ public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = 
     /// <summary>
     /// Merges the groups that are smaller than <see cref="JoinBelow"/>. Returns the indexes in each merged group.
     /// </summary>
-    public ImmutableArray<ImmutableArray<int>> Together(IReadOnlyList<int> sizes)
+    public ImmutableArray<ImmutableArray<int>> MergeSmallGroups(IReadOnlyList<int> sizes)
     {
         var merged = new List<ImmutableArray<int>>();
         ImmutableArray<int> pending = [];

@@ -31,11 +31,11 @@ public sealed class RuleNotInForce(string ruleId, DateOnly on)
 /// <summary>
 /// The rule has a different kind of content than the step needs, such as a share instead of a number of days.
 /// </summary>
-public sealed class UnfitRule(string ruleId, string holds, string asked)
+public sealed class UnfitRule(string ruleId, string actualKind, string expectedKind)
     : RuleFaultException(
         new(
             $"Quy định “{ruleId}” không dùng được ở bước này. Đề nghị báo quản trị xem lại quy trình.",
-            $"The rule “{ruleId}” cannot be used in this step (found {holds}, expected {asked}). Ask an "
+            $"The rule “{ruleId}” cannot be used in this step (found {actualKind}, expected {expectedKind}). Ask an "
                 + "administrator to check the procedure."
         )
     )

@@ -17,12 +17,12 @@ internal sealed class RuleKind : OverrideKind
     public override Text Name => new("Giá trị quy định", "Rule values");
     public override Text? New => new("Thêm quy định", "Add a rule");
     public override ImmutableArray<FieldOption> Variants =>
-        [.. RuleForms.ForNew.Select(form => new FieldOption(form.Id, form.Form.Name))];
+        [.. RuleForms.Creatable.Select(form => new FieldOption(form.Id, form.Form.Name))];
 
-    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
-        Stretches(files.Rules.All);
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files) =>
+        PeriodsByKey(files.Rules.All);
 
-    private static Dictionary<string, ImmutableArray<ContentPeriod>> Stretches(IEnumerable<RuleValue> values) =>
+    private static Dictionary<string, ImmutableArray<ContentPeriod>> PeriodsByKey(IEnumerable<RuleValue> values) =>
         values
             .GroupBy(value => RuleOverride.Key(value.Id, value.Scope))
             .ToDictionary(
@@ -44,20 +44,20 @@ internal sealed class RuleKind : OverrideKind
         return new(rule.Vi, rule.En);
     }
 
-    public override Text Words(string key, JsonElement content, OverrideContext context) => NameOf(key, content);
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context) => NameOf(key, content);
 
-    public override Text? Short(string key, JsonElement content) =>
-        RuleOverride.Read(content) is { ShortVi: { } own } rule
-            ? new(own, rule.ShortEn)
-            : RuleValue.InShort(RuleOverride.Read(content).Content);
+    public override Text? DescribeBriefly(string key, JsonElement content) =>
+        RuleOverride.Read(content) is { ShortVi: { } shortVi } rule
+            ? new(shortVi, rule.ShortEn)
+            : RuleValue.DescribeBriefly(RuleOverride.Read(content).Content);
 
     public override bool TellsRows => true;
 
     public override string? NoteOf(JsonElement content) => RuleOverride.Read(content).Note;
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context)
+    public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context)
     {
-        var rule = now is { } content ? RuleOverride.Read(content) : null;
+        var rule = currentContent is { } content ? RuleOverride.Read(content) : null;
         var form = rule?.Content.Form ?? FormOf(key);
         return
         [
@@ -90,9 +90,9 @@ internal sealed class RuleKind : OverrideKind
         ];
     }
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
+    public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context)
     {
-        var rule = RuleOverride.Read(now);
+        var rule = RuleOverride.Read(currentContent);
         var form = rule.Content.Form.Fill(rule.Content);
         form[Vi] = rule.Vi;
         form[En] = rule.En;
@@ -101,10 +101,10 @@ internal sealed class RuleKind : OverrideKind
         return form;
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
     {
         var input = new RuleFormValues(typed);
-        var before = now is { } content ? RuleOverride.Read(content) : null;
+        var before = currentContent is { } content ? RuleOverride.Read(content) : null;
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         RuleContent newContent;
         try
@@ -146,7 +146,7 @@ internal sealed class RuleKind : OverrideKind
     }
 
     private static RuleForm FormOf(string variant) =>
-        RuleForms.ForNew.FirstOrDefault(form => form.Id == variant).Form ?? RuleForms.Duration;
+        RuleForms.Creatable.FirstOrDefault(form => form.Id == variant).Form ?? RuleForms.Duration;
 
     public override string KeyOf(JsonElement typed)
     {
@@ -154,14 +154,14 @@ internal sealed class RuleKind : OverrideKind
         return RecordForm.KeyOf(form) ?? $"own.{Slug.Create(form.TextOf(Vi) ?? "", [])}";
     }
 
-    public override Text? Fault(string key, JsonElement content, OverrideContext context)
+    public override Text? FindContentError(string key, JsonElement content, OverrideContext context)
     {
         try
         {
             var rule = RuleOverride.Read(content);
             // workflows expect a certain kind of content, so a share can never become a number of days
             return
-                context.Rules.All.FirstOrDefault(value => value.Id == RuleOverride.IdOf(key).Id) is { } known
+                context.Rules.All.FirstOrDefault(value => value.Id == RuleOverride.ParseKey(key).Id) is { } known
                 && known.Content.GetType() != rule.Content.GetType()
                 ? new(
                     $"Quy định này là “{known.Content.Form.Name.Vi}”, không phải “{rule.Content.Form.Name.Vi}”.",
@@ -181,11 +181,11 @@ internal sealed class RuleKind : OverrideKind
     /// <summary>
     /// Also finds indirect uses through another rule or the competence table, such as the base of a vote or the competent body's threshold.
     /// </summary>
-    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key)
+    public override IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key)
     {
-        var id = RuleOverride.IdOf(key).Id;
-        var named = graph.Facts.Rules?.WithDependents(id) ?? [id];
-        foreach (var use in graph.NamedRules.Where(use => named.Contains(use.Rule)))
+        var id = RuleOverride.ParseKey(key).Id;
+        var ruleIds = graph.Facts.Rules?.WithDependents(id) ?? [id];
+        foreach (var use in graph.NamedRules.Where(use => ruleIds.Contains(use.Rule)))
             yield return new(
                 use.Node,
                 use.Path.EndsWith(".grounds", StringComparison.Ordinal)
@@ -194,18 +194,18 @@ internal sealed class RuleKind : OverrideKind
                         .Paper?.Name
                     : null
             );
-        if (graph.Facts.Competence?.RulesOf(graph.Definition.Matter).Any(named.Contains) != true)
+        if (graph.Facts.Competence?.RulesOf(graph.Definition.Matter).Any(ruleIds.Contains) != true)
             yield break;
         foreach (var (node, _) in graph.Uses.Where(use => use.Use is MatterUse))
             yield return new(node.Id);
     }
 
-    public override string? CountsBy(string key) => RuleOverride.IdOf(key).Id;
+    public override string? DeadlineRuleOf(string key) => RuleOverride.ParseKey(key).Id;
 
     public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) =>
         name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
         && JsonElement.Parse(text) is { ValueKind: JsonValueKind.Object } file
         && file.TryGetProperty("rules", out _)
-            ? Stretches(RuleBook.Read(text))
+            ? PeriodsByKey(RuleBook.Read(text))
             : null;
 }

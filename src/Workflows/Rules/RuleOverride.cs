@@ -20,7 +20,7 @@ internal sealed record RuleOverride(
     /// <summary>Returns the key of a value. A province's value of a national rule has its own key: "vote.admission@17".</summary>
     public static string Key(string id, string scope) => scope == RuleValue.Country ? id : $"{id}@{scope}";
 
-    public static (string Id, string Scope) IdOf(string key) =>
+    public static (string Id, string Scope) ParseKey(string key) =>
         key.IndexOf('@', StringComparison.Ordinal) is > 0 and var at
             ? (key[..at], key[(at + 1)..])
             : (key, RuleValue.Country);
@@ -29,7 +29,7 @@ internal sealed record RuleOverride(
     private static string Version(OverrideEntry entry) =>
         string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
 
-    public static string Recorded(OverrideEntry entry) => $"{IdOf(entry.Key).Id}@{Version(entry)}";
+    public static string RecordedIdOf(OverrideEntry entry) => $"{ParseKey(entry.Key).Id}@{Version(entry)}";
 
     /// <exception cref="FormatException">The content is not a rule value.</exception>
     public static RuleOverride Read(JsonElement content)
@@ -45,9 +45,9 @@ internal sealed record RuleOverride(
         }
     }
 
-    public static RuleValue Value(OverrideEntry entry)
+    public static RuleValue ToRuleValue(OverrideEntry entry)
     {
-        var (id, scope) = IdOf(entry.Key);
+        var (id, scope) = ParseKey(entry.Key);
         var rule = Read(entry.Content!.Value);
         return new(
             id,

@@ -88,10 +88,10 @@ public sealed record RuleValue(
 
     /// <summary>The value in a few words: "60 ngày làm việc", "ít nhất 2/3", "18 tuổi". Null if it has no short form.</summary>
     [JsonIgnore]
-    public Text? Short => ShortVi is not null ? new(ShortVi, ShortEn) : InShort(Content);
+    public Text? Short => ShortVi is not null ? new(ShortVi, ShortEn) : DescribeBriefly(Content);
 
     /// <summary>Returns the short wording that is derived from the content alone.</summary>
-    internal static Text? InShort(RuleContent content) =>
+    internal static Text? DescribeBriefly(RuleContent content) =>
         content switch
         {
             DurationRule { Duration: var duration } => new(duration.Vi, duration.En),

@@ -20,11 +20,11 @@ public sealed record UploadedEdition(Generation Edition, Generation? Replaces)
             .Select(entries => new UploadedEditionHistory(entries.Key, Read(entries), entries.Last().Content is null))
             .Where(history => history.Versions.Length > 0)
             .OrderBy(history => history.Latest.Edition.Date);
-        var counting = new List<UploadedEditionHistory>();
+        var effective = new List<UploadedEditionHistory>();
         foreach (var history in all.Reverse())
-            if (!history.IsWithdrawn || counting.Exists(later => history.WasCalled(later.Latest.Replaces)))
-                counting.Insert(0, history);
-        return counting;
+            if (!history.IsWithdrawn || effective.Exists(later => history.HasOrHadNumberAndDateOf(later.Latest.Replaces)))
+                effective.Insert(0, history);
+        return effective;
     }
 
     public JsonElement ToJson() => JsonSerializer.SerializeToElement(this, JsonSerializerOptions.Web);
@@ -44,5 +44,5 @@ public sealed record UploadedEditionHistory(string Key, ImmutableArray<UploadedE
     public UploadedEdition Latest => Versions[^1];
 
     /// <summary>Whether the text has this number and date, or had them before a correction.</summary>
-    public bool WasCalled(Generation? edition) => Versions.Any(version => version.Edition.Is(edition));
+    public bool HasOrHadNumberAndDateOf(Generation? edition) => Versions.Any(version => version.Edition.IsSameAs(edition));
 }

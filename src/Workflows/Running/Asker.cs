@@ -30,27 +30,27 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
         );
 
     /// <summary>Returns the fact that this case would ask for where the other case asked for the given one; null: no prediction.</summary>
-    /// <param name="by">the case that asked for the fact</param>
-    public FactKey? Instead(FactKey asked, Asker by) =>
+    /// <param name="otherCase">the case that asked for the fact</param>
+    public FactKey? PredictFact(FactKey asked, Asker otherCase) =>
         asked switch
         {
-            MemberFact fact => Resolve(fact.Person, by) is { } person ? fact with { Person = person } : null,
-            FormerCellFact fact => Resolve(fact.Person, by) is { } person ? fact with { Person = person } : null,
-            AccountFact fact => Resolve(fact.Person, by) is { } person ? fact with { Person = person } : null,
-            RollFact fact => fact with { Cell = Resolve(fact.Cell, by) },
-            RecordsFact { Person: { } about } fact => Resolve(about, by) is { } person
+            MemberFact fact => Resolve(fact.Person, otherCase) is { } person ? fact with { Person = person } : null,
+            FormerCellFact fact => Resolve(fact.Person, otherCase) is { } person ? fact with { Person = person } : null,
+            AccountFact fact => Resolve(fact.Person, otherCase) is { } person ? fact with { Person = person } : null,
+            RollFact fact => fact with { Cell = Resolve(fact.Cell, otherCase) },
+            RecordsFact { Person: { } about } fact => Resolve(about, otherCase) is { } person
                 ? fact with
                 {
                     Person = person,
                 }
                 : null,
-            RecordsFact { Organisation: { } about } fact => fact with { Organisation = Resolve(about, by) },
+            RecordsFact { Organisation: { } about } fact => fact with { Organisation = Resolve(about, otherCase) },
             RelatedFact { Within: { } path } fact => Campaign is { } campaign
                 ? fact with
                 {
                     Case = Case,
                     Campaign = campaign,
-                    Within = path == by.Path ? Path : path,
+                    Within = path == otherCase.Path ? Path : path,
                 }
                 : null,
             RelatedFact fact => fact with { Case = Case, Person = Person, Organisation = Organisation },
@@ -60,8 +60,8 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
     private static string PathOf(OrganisationId organisation, OrganisationDirectory directory, DateOnly today) =>
         directory.Find(organisation) is null ? "" : directory.PathAt(organisation, today);
 
-    private PersonId? Resolve(PersonId person, Asker by) => person == by.Person ? Person : person;
+    private PersonId? Resolve(PersonId person, Asker otherCase) => person == otherCase.Person ? Person : person;
 
-    private OrganisationId Resolve(OrganisationId organisation, Asker by) =>
-        organisation == by.Organisation ? Organisation : organisation;
+    private OrganisationId Resolve(OrganisationId organisation, Asker otherCase) =>
+        organisation == otherCase.Organisation ? Organisation : organisation;
 }

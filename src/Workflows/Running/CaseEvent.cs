@@ -108,14 +108,14 @@ public sealed record CaseEntry(
         var state = @case!;
         foreach (var @event in Events)
             state = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(state);
-        return Close(state, Number, Person, Events);
+        return Finalise(state, Number, Person, Events);
     }
 
     /// <summary>
     /// Applies what every entry does besides its events: sets the version, drops scopes without tokens, and decides
     /// whether the last act can still be taken back.
     /// </summary>
-    internal static CaseState Close(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
+    internal static CaseState Finalise(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
     {
         var changesCase = events.Any(@event =>
             @event is not (Reminded or CommentAdded or ColleagueEvent or AccessListChanged)
@@ -139,6 +139,6 @@ public sealed record CaseEntry(
     }
 
     /// <summary>Replays a case. The result equals the stored state.</summary>
-    public static CaseState Fold(IEnumerable<CaseEntry> entries) =>
+    public static CaseState Replay(IEnumerable<CaseEntry> entries) =>
         entries.Aggregate((CaseState?)null, (state, entry) => entry.ApplyTo(state))!;
 }

@@ -53,7 +53,7 @@ public sealed record CaseOpened(
             OpenedAt = At,
             EventDate = At.Day,
             Parent = Parent,
-            Circle = HasCircle ? AccessListChanged.NoCircle : null,
+            Circle = HasCircle ? AccessListChanged.EmptyAccessList : null,
             Dossier = EmptyDossiers.Get(Dossier),
         };
 
@@ -376,7 +376,7 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
 
     /// <summary>Whether this paper corrects the earlier one.</summary>
     public bool Corrects(IssuedPaper earlier) =>
-        Amends is { } amends && earlier.Is(Paper.Code, amends.Number, amends.Date);
+        Amends is { } amends && earlier.Matches(Paper.Code, amends.Number, amends.Date);
 
     public override CaseState ApplyTo(CaseState @case) =>
         Amends is not null
@@ -465,11 +465,11 @@ public sealed record Recipient(PersonId Person, string Name, string As)
     internal static Recipient From(Assignee assignee) => new(assignee.Person, assignee.Name, assignee.Role);
 
     /// <summary>Lists each person once, under their first post.</summary>
-    internal static ImmutableArray<Recipient> ByPost(IEnumerable<Assignee> assignees) =>
+    internal static ImmutableArray<Recipient> FromAssignees(IEnumerable<Assignee> assignees) =>
         [.. assignees.DistinctBy(assignee => assignee.Person).Select(From)];
 
-    internal static ImmutableArray<Recipient> Handlers(IEnumerable<Assignee> assignees) =>
-        [.. ByPost(assignees).Select(recipient => recipient with { As = "handler" })];
+    internal static ImmutableArray<Recipient> FromAssigneesAsHandlers(IEnumerable<Assignee> assignees) =>
+        [.. FromAssignees(assignees).Select(recipient => recipient with { As = "handler" })];
 }
 
 public sealed record NoticeSent(string Step, ImmutableArray<Recipient> To, Text Subject, Text Body) : CaseEvent
@@ -658,7 +658,7 @@ public sealed record CaseMigrated(
             DefinitionVersion = To,
             RanOn = (@case.RanOn ?? []).Add(From),
             Class = Class,
-            Circle = HasCircle ? @case.Circle ?? AccessListChanged.NoCircle : @case.Circle,
+            Circle = HasCircle ? @case.Circle ?? AccessListChanged.EmptyAccessList : @case.Circle,
             Last = null,
             Migration = new Migration(@case.Version + 1, From),
             Scopes = @case.Scopes.SetItems(

@@ -19,7 +19,7 @@ public static class CaseJson
     };
 
     private const int MaxBufferSize = 64 * 1024;
-    private static readonly Recent<CaseEvent, byte[]> Common = new(4_096, @event =>
+    private static readonly Recent<CaseEvent, byte[]> CommonEventJson = new(4_096, @event =>
         JsonSerializer.SerializeToUtf8Bytes(@event, Options)
     );
 
@@ -41,10 +41,10 @@ public static class CaseJson
     public static string Write(ImmutableArray<CaseEvent> events) => JsonSerializer.Serialize(events, Options);
 
     /// <summary>The same text as UTF-8.</summary>
-    public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events) => Lend(events).ToArray();
+    public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events) => WriteToSharedBuffer(events).ToArray();
 
     /// <summary>Returns the UTF-8 text without copying it. It is valid until this thread writes events again.</summary>
-    public static ReadOnlySpan<byte> Lend(ImmutableArray<CaseEvent> events)
+    public static ReadOnlySpan<byte> WriteToSharedBuffer(ImmutableArray<CaseEvent> events)
     {
         var (text, json) = writer ??= NewWriter();
         text.ResetWrittenCount();
@@ -52,7 +52,7 @@ public static class CaseJson
         json.WriteStartArray();
         foreach (var @event in events)
             if (IsCommon(@event))
-                json.WriteRawValue(Common.Get(@event), skipInputValidation: true);
+                json.WriteRawValue(CommonEventJson.Get(@event), skipInputValidation: true);
             else
                 JsonSerializer.Serialize(json, @event, Options);
         json.WriteEndArray();

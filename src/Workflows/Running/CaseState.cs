@@ -80,7 +80,7 @@ public sealed record CaseState
         ImmutableSortedDictionary<string, DossierState>.Empty;
 
     /// <summary>Returns the date in the field with this id, from the last completed step that has one; null if no step has one.</summary>
-    public DateOnly? LatestDay(string field) =>
+    public DateOnly? LatestDateOf(string field) =>
         Visits
             .Values.OrderByDescending(visit => visit.At.Milliseconds)
             .Select(visit => visit.Data.Property(field) is { } value ? Value.From(value).Day : null)
@@ -128,7 +128,7 @@ public sealed record CaseState
     [JsonIgnore]
     public IEnumerable<Token> Faults => Tokens.Values.Where(token => token.Fault is not null);
 
-    public bool Waits(int workItem) => WorkItems.ContainsKey(workItem);
+    public bool IsWorkItemOpen(int workItem) => WorkItems.ContainsKey(workItem);
 
     /// <summary>What was entered at each step: the last visit, or the finished parts of a step in progress.</summary>
     [JsonIgnore]
@@ -190,7 +190,7 @@ public sealed record Subject(string Kind, PersonId? Person, OrganisationId? Orga
     public SubjectFacts Facts { get; init; } = new();
 
     /// <summary>Takes another copy's name, and its date of birth if it has one.</summary>
-    internal Subject NamedAs(Subject other) =>
+    internal Subject WithNameOf(Subject other) =>
         this with
         {
             Name = other.Name,
@@ -500,7 +500,7 @@ public sealed record IssuedPaper(
     /// name two papers.
     /// </summary>
     /// <param name="date">null matches any day</param>
-    public bool Is(string code, string number, DateOnly? date) =>
+    public bool Matches(string code, string number, DateOnly? date) =>
         Code == code && Number == number && (date is null || Date == date);
 }
 

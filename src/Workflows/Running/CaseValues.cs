@@ -23,12 +23,12 @@ internal sealed class CaseValues(
     /// <summary>
     /// Set when a timer's formula is computed again, or a step is entered late: "today" and the opening of that step mean this day.
     /// </summary>
-    internal (string Step, DateOnly On)? Begun { get; init; }
+    internal (string Step, DateOnly On)? AssumedStart { get; init; }
 
-    private DateOnly Today => Begun?.On ?? run.Today;
+    private DateOnly Today => AssumedStart?.On ?? run.Today;
 
     public IValues InRow(ObjectValue row) =>
-        new CaseValues(run, step, data, on, rows.Push(row), outcome, member) { Begun = Begun };
+        new CaseValues(run, step, data, on, rows.Push(row), outcome, member) { AssumedStart = AssumedStart };
 
     public IEnumerable<IValues> MembersOf(Value? organisations) =>
         run
@@ -140,35 +140,35 @@ internal sealed class CaseValues(
         var rest = path[(dot + 1)..];
         return head switch
         {
-            "subject" => Subject(rest),
-            MembersTerm.Member when !run.Definition.Nodes.ContainsKey(head) => OfMember(path),
+            "subject" => SubjectValueAt(rest),
+            MembersTerm.MemberColumn when !run.Definition.Nodes.ContainsKey(head) => MemberValueAt(path),
             "terms" => run.Definition.Terms.TryGetValue(rest, out var term)
                 ? term.Evaluate(this)
                 : ValueFromParent(path),
-            "visits" => Visits(rest),
-            "opened" => Value.Of(Begun?.Step == rest ? Today : OpenedOn(rest)),
-            "deadline" => Due(rest),
+            "visits" => VisitCountAt(rest),
+            "opened" => Value.Of(AssumedStart?.Step == rest ? Today : OpenedOn(rest)),
+            "deadline" => DeadlineValueAt(rest),
             "register" => rest switch
             {
                 "nextNumber" => Value.Of(run.NextNumber(step)),
-                "founded" => Organisation(run.PendingRegister.Founded),
+                "founded" => OrganisationValue(run.PendingRegister.Founded),
                 _ => Value.Empty,
             },
             "move" => rest == "sameCommune" && run.Moves.MovesTo is { } to
                 ? Value.Of(run.Moves.IsInSameCommune(to))
                 : Value.Empty,
-            "from" => From(rest),
-            "competence" => Competence(rest),
+            "from" => PreviousStepValueAt(rest),
+            "competence" => CompetenceValueAt(rest),
             "place" => rest.Split('.') is [var place, var property] && PropertiesOfPlace.Contains(property)
                 ? PropertyAt(place, property)
-                : Organisation(run.Routing.PlaceOf(rest)),
+                : OrganisationValue(run.Routing.PlaceOf(rest)),
             "roll" => rest == "official" ? Value.Of(run.Bodies.CellBase(on).Size) : Value.Empty,
-            "dossier" => Dossier(rest),
-            "document" => Paper(rest),
-            "case" => Case(rest),
-            "period" => Period(rest),
+            "dossier" => DossierValueAt(rest),
+            "document" => PaperValueAt(rest),
+            "case" => CaseValueAt(rest),
+            "period" => PeriodValueAt(rest),
             // inside a row that names an organisation, the path refers to that organisation
-            "organisation" => run.RegisterValues.OfOrganisation(
+            "organisation" => run.RegisterValues.OrganisationValue(
                 rest,
                 on,
                 !rows.IsEmpty && Value.GetValue(rows.Peek().Json, "organisation").Whole is { } named
@@ -178,8 +178,8 @@ internal sealed class CaseValues(
             "records" => run.RegisterValues.RecordsAt(rest, member?.Id),
             Opening.RecordPath when State.Occasion?.Record is { } record && !run.Definition.Nodes.ContainsKey(head) =>
                 Value.GetValue(record, rest),
-            "previous" => run.RegisterValues.Previous(rest),
-            "campaign" => Campaign(rest),
+            "previous" => run.RegisterValues.PreviousCaseValue(rest),
+            "campaign" => CampaignValueAt(rest),
             "related" => run.Related.ValueAt(rest),
             _ when run.Definition.Nodes.ContainsKey(head) => ValueOfStep(head, rest),
             _ => ValueOfStep(head, rest) is { IsEmpty: false } value ? value : ValueFromParent(path),
@@ -206,7 +206,7 @@ internal sealed class CaseValues(
         {
             "outcome" => Value.Of(visit.Outcome),
             "eventDate" => Value.Of(visit.EventDate),
-            "handler" => Organisation(visit.Handler ?? State.Organisation),
+            "handler" => OrganisationValue(visit.Handler ?? State.Organisation),
             _ => visit.ValueAt(rest, run.Definition.Nodes.GetValueOrDefault(id)),
         };
     }
@@ -235,7 +235,7 @@ internal sealed class CaseValues(
         return head == step && data is not null ? int.MaxValue : State.Visits.GetValueOrDefault(head)?.Number ?? 0;
     }
 
-    private Value Visits(string rest)
+    private Value VisitCountAt(string rest)
     {
         var dot = rest.IndexOf('.', StringComparison.Ordinal);
         var visit = State.Visits.GetValueOrDefault(dot < 0 ? rest : rest[..dot]);
@@ -248,7 +248,7 @@ internal sealed class CaseValues(
         State.WorkItems.Values.LastOrDefault(item => item.Step == id)?.OpenedOn
         ?? State.Visits.GetValueOrDefault(id)?.OpenedOn;
 
-    private Value Due(string rest) =>
+    private Value DeadlineValueAt(string rest) =>
         rest.EndsWith(".due", StringComparison.Ordinal)
             ? Value.Of(
                 State
@@ -259,7 +259,7 @@ internal sealed class CaseValues(
             )
             : Value.Empty;
 
-    private Value Subject(string name)
+    private Value SubjectValueAt(string name)
     {
         var (facts, person) = member is null
             ? (State.Subject.Facts, State.Subject.Person)
@@ -275,9 +275,9 @@ internal sealed class CaseValues(
             "officialDate" => Value.Of(facts.OfficialDate),
             "decisionDate" => Value.Of(facts.DecisionDate),
             "person" => person is { } id ? Value.Of(id.Value) : Value.Empty,
-            "formerCell" => Organisation(run.RegisterValues.FormerCell(on)),
+            "formerCell" => OrganisationValue(run.RegisterValues.FormerCell(on)),
             "helper" => facts.Helper is { } helper ? Value.Of(helper.Value) : Value.Empty,
-            "cell" => Organisation(facts.Cell ?? State.Organisation),
+            "cell" => OrganisationValue(facts.Cell ?? State.Organisation),
             "target" => Value.Of(run.Competence.TargetOn(on)),
             "inCommittee" => person is { } committeeMember
                 ? Value.Of(run.RegisterValues.IsInCommittee(committeeMember, on))
@@ -292,7 +292,7 @@ internal sealed class CaseValues(
                 : Value.Empty,
             "heldOffices" => person is { } officer ? run.RegisterValues.OfficesOf(officer, on) : Value.Empty,
             "heldOffices.name" => Value.Of([
-                .. Subject("heldOffices")
+                .. SubjectValueAt("heldOffices")
                     .Items.OfType<ObjectValue>()
                     .Select(office => Value.GetValue(office.Json, "name")),
             ]),
@@ -306,10 +306,10 @@ internal sealed class CaseValues(
         };
     }
 
-    private Value OfMember(string path)
+    private Value MemberValueAt(string path)
     {
         var inRow = rows.Select(row =>
-                Value.GetValue(row.Json, MembersTerm.Member).Whole ?? Value.GetValue(row.Json, "row").Whole
+                Value.GetValue(row.Json, MembersTerm.MemberColumn).Whole ?? Value.GetValue(row.Json, "row").Whole
             )
             .FirstOrDefault();
         var person = inRow is { } id ? new PersonId(id) : member?.Id ?? State.Subject.Person;
@@ -322,12 +322,12 @@ internal sealed class CaseValues(
         return path switch
         {
             MemberPaths.Name => Value.Of(record.Name),
-            MemberPaths.Age => YearsBetween.Completed(SubjectFacts.From(record).Born?.First, on),
+            MemberPaths.Age => YearsBetween.CountCompletedYears(SubjectFacts.From(record).Born?.First, on),
             MemberPaths.BirthDate => Value.Of(SubjectFacts.From(record).Born?.First),
             MemberPaths.BirthText => Value.Of(record.Born?.ToString()),
             MemberPaths.HasLeft => Value.Of(MemberStates.HasLeft(record.State)),
             MemberPaths.DiedOn => Value.Of(DayOfDeath(record)),
-            MemberPaths.YearsFrom => Value.Of(StartOfYears(record)),
+            MemberPaths.YearsFrom => Value.Of(StartOfMembershipYears(record)),
             MemberPaths.Badge => HighestBadge(record),
             MemberPaths.IsWoman => Value.Of(record.Sex == "female"),
             // always as of today, because by trying other dates an officer could work out the sanction
@@ -344,7 +344,7 @@ internal sealed class CaseValues(
                 .Min(period => (DateOnly?)period.From)
             : null;
 
-    private DateOnly? StartOfYears(MemberRecord record)
+    private DateOnly? StartOfMembershipYears(MemberRecord record)
     {
         return Recount("firstDecision").Day is { } first
             ? first.AddMonths(Recount("monthsOut").Whole ?? 0).AddDays(Recount("daysOut").Whole ?? 0)
@@ -360,12 +360,12 @@ internal sealed class CaseValues(
             .MaxBy(milestone => milestone.Number)
         ?? Value.Empty;
 
-    private Value From(string id)
+    private Value PreviousStepValueAt(string id)
     {
         // the next committee above the organisation that handled the previous step; the province has none
         if (id == Places.Above)
             return State.Visits.GetValueOrDefault(step is null ? "" : PreviousStep(step) ?? "") is { } before
-                ? Organisation(run.Routing.AboveOf(before.Handler ?? State.Organisation))
+                ? OrganisationValue(run.Routing.AboveOf(before.Handler ?? State.Organisation))
                 : Value.Empty;
         // A name that is not a step id means a field of the step from which the token came.
         if (!run.Definition.Nodes.ContainsKey(id))
@@ -378,21 +378,21 @@ internal sealed class CaseValues(
             ? waiting.From
             : State.Visits.GetValueOrDefault(id)?.From;
 
-    private Value Competence(string name)
+    private Value CompetenceValueAt(string name)
     {
         var table = run.Competence.On(on > State.EventDate ? on : State.EventDate);
         return name switch
         {
             "case" => Value.Of(table.Case),
-            "proposer" => Organisation(table.Proposer),
-            "decider" => Organisation(table.Decider),
+            "proposer" => OrganisationValue(table.Proposer),
+            "decider" => OrganisationValue(table.Decider),
             "deciderBody" => Value.Of(table.DeciderBody),
             "proposerBody" => Value.Of(table.ProposerBody),
             _ => Value.Empty,
         };
     }
 
-    private Value Dossier(string rest)
+    private Value DossierValueAt(string rest)
     {
         var dot = rest.LastIndexOf('.');
         if (dot < 0 || !State.Dossier.TryGetValue(rest[..dot], out var line))
@@ -406,7 +406,7 @@ internal sealed class CaseValues(
         };
     }
 
-    private Value Paper(string rest)
+    private Value PaperValueAt(string rest)
     {
         var dot = rest.LastIndexOf('.');
         var paper = dot < 0 ? null : State.Papers.LastOrDefault(issued => issued.Code == rest[..dot] && !issued.Lapsed);
@@ -420,10 +420,10 @@ internal sealed class CaseValues(
             };
     }
 
-    private Value Case(string name) =>
+    private Value CaseValueAt(string name) =>
         name switch
         {
-            "organisation" => Organisation(State.Organisation),
+            "organisation" => OrganisationValue(State.Organisation),
             "organisationName" => Value.Of(run.Facts.Organisations.NameOf(State.Organisation)),
             "today" => Value.Of(Today),
             "openedOn" => Value.Of(State.OpenedAt.Day),
@@ -441,11 +441,11 @@ internal sealed class CaseValues(
 
     /// <summary>The periods in which the workflow suspended the case. One that is still running counts up to its planned end.</summary>
     private IEnumerable<Rest> Deferrals() =>
-        State.Suspension is { } now && now.EndingOn(now.Until ?? run.Today) is { } running
+        State.Suspension is { } suspension && suspension.EndingOn(suspension.Until ?? run.Today) is { } running
             ? (State.Rests ?? []).Append(running)
             : State.Rests ?? [];
 
-    private Value Period(string name) =>
+    private Value PeriodValueAt(string name) =>
         State.Occasion is not { } occasion
             ? Value.Empty
             : name switch
@@ -461,11 +461,11 @@ internal sealed class CaseValues(
             };
 
     /// <summary>Returns the name of the case's campaign, or the due date of one of its milestones.</summary>
-    private Value Campaign(string name)
+    private Value CampaignValueAt(string name)
     {
         if (name != "name")
             return Value.Of(run.Campaigns.DueOf(name));
-        return run.Campaigns.Leading is { } campaign ? Value.Of(campaign.Name) : Value.Empty;
+        return run.Campaigns.HighestCampaign is { } campaign ? Value.Of(campaign.Name) : Value.Empty;
     }
 
     /// <summary>What may follow a place in a path.</summary>
@@ -485,6 +485,6 @@ internal sealed class CaseValues(
         return text is null ? Value.Empty : Value.Of(text);
     }
 
-    private static Value Organisation(OrganisationId? id) =>
+    private static Value OrganisationValue(OrganisationId? id) =>
         id is { } organisation ? Value.Of(organisation.Value) : Value.Empty;
 }

@@ -36,7 +36,7 @@ public abstract record Command
     /// Whether everything that the command names by id exists in the case as the actor sees it. If the actor may not
     /// know of something, the answer is the same as if it did not exist. Every new command must check its ids here.
     /// </summary>
-    public abstract bool FitsIn(CaseState seen);
+    public abstract bool RefersOnlyToItemsIn(CaseState seen);
 }
 
 /// <summary>A command about the case as a whole.</summary>
@@ -44,13 +44,13 @@ public abstract record CaseCommand : Command
 {
     private protected CaseCommand() { }
 
-    public sealed override bool FitsIn(CaseState seen) => true;
+    public sealed override bool RefersOnlyToItemsIn(CaseState seen) => true;
 }
 
 /// <summary>A command about one open work item.</summary>
 public abstract record WorkItemCommand(int WorkItem) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.WorkItems.ContainsKey(WorkItem);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.WorkItems.ContainsKey(WorkItem);
 }
 
 /// <summary>Opens a case. <c>Id</c> and <c>Person</c> of an applicant come from the host.</summary>
@@ -110,7 +110,7 @@ public sealed record CompleteWorkItem(
             By = by,
         };
 
-    public override bool FitsIn(CaseState seen) => base.FitsIn(seen) && Dossier.Keys.All(seen.Dossier.ContainsKey);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => base.RefersOnlyToItemsIn(seen) && Dossier.Keys.All(seen.Dossier.ContainsKey);
 }
 
 public sealed record DossierTick(string State, DateOnly? PaperDate, DateOnly? ValidUntil, string? KeptAt, string? Scan);
@@ -144,7 +144,7 @@ public sealed record TakeBack(int WorkItem) : CaseCommand;
 
 public sealed record TickDossier(string Code, DossierTick Tick) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Dossier.ContainsKey(Code);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Dossier.ContainsKey(Code);
 }
 
 /// <summary>
@@ -152,7 +152,7 @@ public sealed record TickDossier(string Code, DossierTick Tick) : Command
 /// </summary>
 public sealed record TickPapers(ImmutableSortedDictionary<string, DossierTick> Lines) : Command
 {
-    public override bool FitsIn(CaseState seen) => Lines.Keys.All(seen.Dossier.ContainsKey);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => Lines.Keys.All(seen.Dossier.ContainsKey);
 }
 
 public sealed record AddComment(string Text) : CaseCommand;
@@ -182,7 +182,7 @@ public sealed record Reopen : CaseCommand;
 
 public sealed record ExtendDeadline(int Deadline, int WorkingDays, string Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
 }
 
 /// <summary>
@@ -191,7 +191,7 @@ public sealed record ExtendDeadline(int Deadline, int WorkingDays, string Reason
 /// </summary>
 public sealed record Repair(int Token, RepairAct Act, string? To, string Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Tokens.ContainsKey(Token);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Tokens.ContainsKey(Token);
 }
 
 public enum RepairAct
@@ -224,7 +224,7 @@ public sealed record UndoMigration(string Reason) : CaseCommand;
 /// </summary>
 public sealed record TimePassed(int Deadline) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
 }
 
 /// <summary>The calendar was changed: every open deadline is counted again.</summary>

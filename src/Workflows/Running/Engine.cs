@@ -27,7 +27,7 @@ public static class Engine
             catch (EndlessValueException fault) when (command is TimePassed passed)
             {
                 // Nobody would see the refusal of a timer command, and the timer would fire again and again.
-                return NewRun().Timers.GiveUp(passed, fault);
+                return NewRun().Timers.CancelAndPark(passed, fault);
             }
         }
         catch (FactMissing missing)
@@ -64,16 +64,16 @@ public static class Engine
             RecountDeadlines recount => run.Deadlines.Recount(recount),
             AttemptBarred => run.Bars.NotifyOfAttempt(),
             AdoptCase adopt => run.Campaigns.Adopt(adopt),
-            FollowLife => run.SubjectChanges.FollowLife(),
+            FollowLife => run.SubjectChanges.SyncDeathWithRegister(),
             FollowDetails => run.Names.FollowDetails(),
             JoinSubject join => run.SubjectChanges.JoinSubject(join),
             FollowVotes follow => run.Agendas.FollowVotes(follow),
             FollowSitting follow => run.SittingVotes.FollowSitting(follow),
-            CorrectStep { IsFollowUp: true } follow => run.Corrections.Follow(follow),
+            CorrectStep { IsFollowUp: true } follow => run.Corrections.ApplyFollowUp(follow),
             // Whatever their post or rights, people never handle their own case, except at steps that are configured for the subject.
             _ when command.By.Person is { } person
                     && person == @case.Subject.Person
-                    && !run.Rights.IsOwnStep(command) => Decision.Refuse(Refusal.PersonConcerned),
+                    && !run.Rights.IsStepForSubject(command) => Decision.Refuse(Refusal.PersonConcerned),
             CorrectStep
             or AnswerCorrection
             or ReopenFrom
@@ -89,9 +89,9 @@ public static class Engine
             CorrectPaper correct => run.Corrections.CorrectPaper(correct),
             // the last papers are signed and scanned after the case has ended
             AddScans scans => run.Scans.Add(scans),
-            TakeOffScan scan => run.Scans.TakeOff(scan),
+            TakeOffScan scan => run.Scans.Remove(scan),
             _ when @case is { IsClosed: true, Parent.AnswersClosed: { } on } => Decision.Refuse(
-                Campaigns.CampaignRefusals.SummedUp(on)
+                Campaigns.CampaignRefusals.ConsultationClosed(on)
             ),
             _ when @case.IsClosed => Decision.Refuse(Refusal.CaseClosed),
             Resume resume => run.Suspensions.Resume(resume),
@@ -113,7 +113,7 @@ public static class Engine
             TickPapers papers => run.Dossier.Tick(papers),
             TakeOverPapers papers => run.Joining.TakeOver(papers),
             _ when @case.Status == CaseStatus.Suspended => Decision.Refuse(Refusal.CaseSuspended),
-            EndCampaign counted => run.Campaigns.EndCampaign(counted),
+            EndCampaign endCampaign => run.Campaigns.EndCampaign(endCampaign),
             MoveMilestone move => run.Campaigns.MoveMilestone(move),
             Suspend suspend => run.Suspensions.Suspend(suspend),
             TakeBack takeBack => run.TakingBack.TakeBack(takeBack),
@@ -121,7 +121,7 @@ public static class Engine
             RaiseInterrupt raise => run.Interrupts.Raise(raise),
             Claim claim => run.Assignment.Claim(claim),
             Release release => run.Assignment.Release(release),
-            Delegate lend => run.Assignment.DelegateTask(lend),
+            Delegate delegation => run.Assignment.DelegateTask(delegation),
             CompleteWorkItem done => run.Completion.Complete(done),
             AnswerFromSystem answer => run.Systems.ReceiveAnswer(answer),
             AnswerAlike alike => run.Joining.FollowAnswer(alike),
@@ -131,7 +131,7 @@ public static class Engine
             AskInWriting ask => run.WrittenRounds.AskInWriting(ask),
             AnswerInWriting answer => run.WrittenRounds.AnswerInWriting(answer),
             StopAskingInWriting stop => run.WrittenRounds.StopAskingInWriting(stop),
-            PutOff put => run.SharedSheets.PutOff(put),
+            PutOff putOff => run.SharedSheets.PutOff(putOff),
             _ => throw new InvalidOperationException($"There is no handler for {command.GetType().Name}."),
         };
 }

@@ -6,7 +6,7 @@ public static class EventKinds
     /// Returns the events of one kind. Every step calls it for a dozen kinds, most of which are absent. That costs
     /// nothing here, but a microsecond each with <c>OfType</c>.
     /// </summary>
-    public static ImmutableArray<T> Only<T>(this ImmutableArray<CaseEvent> events)
+    public static ImmutableArray<T> OfKind<T>(this ImmutableArray<CaseEvent> events)
         where T : CaseEvent
     {
         ImmutableArray<T>.Builder? found = null;

@@ -210,7 +210,7 @@ public sealed class Facts(
         FindVersion = before.FindVersion;
         FindLatestVersion = before.FindLatestVersion;
         AreSimulated = before.AreSimulated;
-        Source = before.Source;
+        FactProvider = before.FactProvider;
     }
 
     /// <summary>
@@ -219,10 +219,10 @@ public sealed class Facts(
     internal bool AreSimulated { get; init; }
 
     /// <summary>Answers a missing fact at once, so that the decision need not start again. Only a simulation has all facts in memory.</summary>
-    internal Func<FactKey, object?>? Source { get; init; }
+    internal Func<FactKey, object?>? FactProvider { get; init; }
 
     /// <summary>Returns the same facts with the tree as a step has changed it.</summary>
-    internal Facts With(OrganisationDirectory organisations) => new(this, organisations);
+    internal Facts WithOrganisations(OrganisationDirectory organisations) => new(this, organisations);
 
     public OrganisationDirectory Organisations => organisations;
     public CompetenceTable Competence => competence;
@@ -276,9 +276,9 @@ public sealed class Facts(
     internal ImmutableArray<RollMember> MeetingMembers(OrganisationId cell, DateOnly on) =>
         Organisations
             .MergedInto(cell, on)
-            .Aggregate(Listed(cell, on), (roll, former) => RollMember.WithGuestsOf(roll, Listed(former, on)));
+            .Aggregate(LoadRoll(cell, on), (roll, former) => RollMember.WithGuestsOf(roll, LoadRoll(former, on)));
 
-    private ImmutableArray<RollMember> Listed(OrganisationId cell, DateOnly on) =>
+    private ImmutableArray<RollMember> LoadRoll(OrganisationId cell, DateOnly on) =>
         (ImmutableArray<RollMember>)Get(new RollFact(cell, on))!;
 
     /// <summary>Returns the full records of all members that these cells count.</summary>
@@ -306,7 +306,7 @@ public sealed class Facts(
     internal NumberStanding StandingOf(PaperBook book, string number) =>
         (NumberStanding)Get(new PaperNumberFact(book, number))!;
 
-    internal bool IsPaper(SamePaperFact paper) => (bool)Get(paper)!;
+    internal bool IsSamePaper(SamePaperFact paper) => (bool)Get(paper)!;
 
     internal int NextPaperNumber(PaperBook book) => (int)Get(new NextPaperNumberFact(book))!;
 
@@ -317,9 +317,9 @@ public sealed class Facts(
     internal DateOnly? LastDayBefore(PaperBook book, int serial)
     {
         var days = (ImmutableArray<LastPaperDay>?)Get(new LastPaperDaysFact(book, serial)) ?? [];
-        return days.Where(IsOpen).Max(last => (DateOnly?)last.Day);
+        return days.Where(IsUnrestricted).Max(last => (DateOnly?)last.Day);
 
-        bool IsOpen(LastPaperDay last) =>
+        bool IsUnrestricted(LastPaperDay last) =>
             last.DefinitionVersion is not { } version
             || FindVersion?.Invoke(version) is { } definition
                 && !Definitions.NeedToKnow.SecretSteps(definition).Contains(last.Step);
@@ -334,7 +334,7 @@ public sealed class Facts(
     internal SharedMeeting? Meeting(OrganisationId organisation, string body, DateOnly on) =>
         (SharedMeeting?)Get(new SharedMeetingFact(organisation, body, on));
 
-    internal SharedMeeting? OpenMeeting(Steps.Seat seat, DateOnly on) =>
+    internal SharedMeeting? UnrestrictedMeeting(Steps.Seat seat, DateOnly on) =>
         (SharedMeeting?)Get(new SharedMeetingFact(seat.Organisation, seat.Body, on) { IsUnrestricted = true });
 
     internal SharedMeeting? LastMeeting(Steps.Seat seat, DateOnly by) =>
@@ -361,7 +361,7 @@ public sealed class Facts(
     internal CampaignLaunched? Launched(CaseId campaign, string step) =>
         (CampaignLaunched?)Get(new LaunchedFact(campaign, step));
 
-    internal ScopeStanding? InScope(CaseId campaign, string step, long row) =>
+    internal ScopeStanding? ScopeStandingOf(CaseId campaign, string step, long row) =>
         (ScopeStanding?)Get(new ScopeFact(campaign, step, row));
 
     internal ImmutableArray<Campaigns.RelatedCase> Related(RelatedFact fact) =>
@@ -371,7 +371,7 @@ public sealed class Facts(
 
     internal CaseTally Tally(CaseTallyFact fact) => (CaseTally)Get(fact)!;
 
-    internal int Overdue(OverdueFact fact) => (int)Get(fact)!;
+    internal int CountOverdue(OverdueFact fact) => (int)Get(fact)!;
 
     internal bool StaysInside(int entry) => (bool)Get(new StaysInsideFact(entry))!;
 
@@ -389,7 +389,7 @@ public sealed class Facts(
     {
         if (loaded.TryGetValue(key, out var value))
             return value;
-        Add(key, Source is null ? throw new FactMissing(key) : Source(key));
+        Add(key, FactProvider is null ? throw new FactMissing(key) : FactProvider(key));
         return loaded[key];
     }
 }

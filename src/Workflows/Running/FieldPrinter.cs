@@ -19,13 +19,13 @@ internal sealed class FieldPrinter(Run run, IValues values, Field printed, bool 
     public string Option(string id)
     {
         var options = FormReader.Options(printed, values, new RunDirectory(run, run.Today));
-        return options.FirstOrDefault(option => option.Id == id) is { } found ? Say(found.Label) : id;
+        return options.FirstOrDefault(option => option.Id == id) is { } found ? Localize(found.Label) : id;
     }
 
     public string Member(PersonId member) => run.Names.NameOf(member);
 
     public string Organisation(OrganisationId organisation) =>
-        run.Facts.Organisations.Find(organisation) is null ? "" : Say(run.Facts.Organisations.LabelOf(organisation));
+        run.Facts.Organisations.Find(organisation) is null ? "" : Localize(run.Facts.Organisations.LabelOf(organisation));
 
     /// <summary>A message about a whole table leaves out its private columns.</summary>
     public string Row(JsonElement row)
@@ -47,5 +47,5 @@ internal sealed class FieldPrinter(Run run, IValues values, Field printed, bool 
         return printed.Type.Kind.Print(printed, JsonSerializer.SerializeToElement(value.ToJson()), this);
     }
 
-    private string Say(Text text) => english ? text.En : text.Vi;
+    private string Localize(Text text) => english ? text.En : text.Vi;
 }

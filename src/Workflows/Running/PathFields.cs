@@ -17,29 +17,29 @@ internal static class PathFields
     {
         if (SystemPaths.Find(path, roles) is { } system)
             return FindForRegister(system.Type);
-        var own = step is null ? [] : NamedField.FormOf(definition, step);
+        var stepFields = step is null ? [] : NamedField.FormOf(definition, step);
         return path.Split('.') switch
         {
-            ["terms", var name] => OfTerm(definition.Terms.GetValueOrDefault(name)),
-            ["previous" or "row", .. var rest] => At(string.Join('.', rest)),
+            ["terms", var name] => FindForTerm(definition.Terms.GetValueOrDefault(name)),
+            ["previous" or "row", .. var rest] => FindAt(string.Join('.', rest)),
             ["from", var name] => definition
                 .HumanSteps.Select(earlier => earlier.Field(name))
                 .FirstOrDefault(field => field is not null),
-            ["outcome"] when step is not null => At($"{step}.outcome"),
+            ["outcome"] when step is not null => FindAt($"{step}.outcome"),
             [var head, .. var rest] when rest.Length > 0 && FindForStep(definition, head, rest) is { } found => found,
-            var names => NamedField.Inside(own, names)
-                ?? NamedField.Inside([.. own.SelectMany(table => table.Fields)], names),
+            var names => NamedField.FindIn(stepFields, names)
+                ?? NamedField.FindIn([.. stepFields.SelectMany(table => table.Fields)], names),
         };
 
-        Field? At(string other) => depth < MaxDepth ? Find(definition, other, step, roles, depth + 1) : null;
+        Field? FindAt(string other) => depth < MaxDepth ? Find(definition, other, step, roles, depth + 1) : null;
 
-        Field? OfTerm(Term? term) =>
+        Field? FindForTerm(Term? term) =>
             term switch
             {
-                PathTerm alias => At(alias.Path),
-                LatestTerm { Paths: [var first, ..] } => At(first),
-                ValuesTerm { Column: { } column } rows => At($"{rows.Path}.{column}"),
-                ComputedTerm { Parts: [var first, ..] } and (Sum or Least or Greatest or DistinctTerm) => OfTerm(first),
+                PathTerm alias => FindAt(alias.Path),
+                LatestTerm { Paths: [var first, ..] } => FindAt(first),
+                ValuesTerm { Column: { } column } rows => FindAt($"{rows.Path}.{column}"),
+                ComputedTerm { Parts: [var first, ..] } and (Sum or Least or Greatest or DistinctTerm) => FindForTerm(first),
                 _ => null,
             };
     }
@@ -54,7 +54,7 @@ internal static class PathFields
             };
         if (names is ["handler"])
             return FindForRegister(RecordPath.Organisation);
-        return NamedField.Inside(NamedField.FormOf(definition, id), names)
+        return NamedField.FindIn(NamedField.FormOf(definition, id), names)
             ?? FindForRegister(TypeOfResult(step, string.Join('.', names)));
     }
 

@@ -27,8 +27,8 @@ public sealed record ReassessedVote(
 ) : Reassessed(Rule, Of);
 
 /// <summary>Judges the recorded deadlines and votes of a case by a book of rules. It changes nothing.</summary>
-/// <param name="changed">the ids of the rules to judge by</param>
-public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changed, string? province)
+/// <param name="changedRules">the ids of the rules to judge by</param>
+public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changedRules, string? province)
 {
     /// <summary>The history of one deadline.</summary>
     /// <param name="First">as it was counted when it began</param>
@@ -89,7 +89,7 @@ public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changed, s
         // a running deadline keeps the extension that it was given
         if (doneOn is not null && LongestExtension(@case, deadline) is { } longest && longest.Days < extendedBy)
             (rule, extendedBy) = longest;
-        else if (!changed.Contains(rule))
+        else if (!changedRules.Contains(rule))
             return null;
 
         var formerDue = DueOf(doneOn is null ? course.First.Length! : deadline.Length!, deadline.ExtendedBy);
@@ -107,7 +107,7 @@ public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changed, s
     private Duration? LengthOf(string rule, DateOnly start, CaseState @case)
     {
         var value = ContentOn(rule, start) as DurationRule;
-        if (value?.ChosenBy is { } field && @case.LatestDay(field) is { } chosen)
+        if (value?.ChosenBy is { } field && @case.LatestDateOf(field) is { } chosen)
             value = ContentOn(rule, chosen) as DurationRule;
         return value?.Duration;
     }
@@ -147,7 +147,7 @@ public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changed, s
 
     /// <summary>Null if the rule is not among the changed ones.</summary>
     private RuleContent? ContentOn(string rule, DateOnly day) =>
-        changed.Contains(rule) && rules.TryAt(rule, day, out var value, province) ? value.Content : null;
+        changedRules.Contains(rule) && rules.TryAt(rule, day, out var value, province) ? value.Content : null;
 
     private static string IdOf(string recorded) => recorded.Split('@')[0];
 }

@@ -9,7 +9,7 @@ namespace Procedures.Running;
 /// <summary>The kernel of one decision: the state so far, the events that led to it, and the tokens. It lives for one call of the engine.</summary>
 internal sealed partial class Run(CaseState? @case, Definition published, Facts facts, Actor by, Instant now)
 {
-    private readonly Definition definition = published.For(@case);
+    private readonly Definition definition = published.ForCase(@case);
     private readonly ImmutableArray<CaseEvent>.Builder events = ImmutableArray.CreateBuilder<CaseEvent>();
     private readonly SortedSet<string> rulesUsed = [];
     private readonly RecursionGuard ruleDateGuard = new();
@@ -67,16 +67,16 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
         Names.NameSubject();
         Campaigns.RecordProgress();
         Access.Update();
-        var unseen = rulesUsed.Where(rule => !State.RulesUsed.Contains(rule)).ToImmutableArray();
-        if (!unseen.IsEmpty)
-            Emit(new RulesApplied(unseen));
+        var newlyUsedRules = rulesUsed.Where(rule => !State.RulesUsed.Contains(rule)).ToImmutableArray();
+        if (!newlyUsedRules.IsEmpty)
+            Emit(new RulesApplied(newlyUsedRules));
         return Close(answer);
     }
 
     /// <summary>Ends the decision with this event alone. Its entry is hidden from most readers, so it must hold nothing that they need.</summary>
-    internal Accepted AcceptOnly(ColleagueEvent talk)
+    internal Accepted AcceptOnly(ColleagueEvent colleagueEvent)
     {
-        Emit(talk);
+        Emit(colleagueEvent);
         return Close(new Answer(null, null));
     }
 
@@ -84,7 +84,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     {
         var number = (Before?.Version ?? 0) + 1;
         var all = events.ToImmutable();
-        return new Accepted(CaseEntry.Close(State, number, by.Person, all), all, answer);
+        return new Accepted(CaseEntry.Finalise(State, number, by.Person, all), all, answer);
     }
 
     /// <summary>Returns a rule value as of a day, and records that the case used it.</summary>
@@ -98,7 +98,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     /// <summary>The day of the case to which the workflow binds a rule; null: the day of the event decides, as usual.</summary>
     internal DateOnly? DayOf(string rule)
     {
-        var bound = definition.RulesOn.FirstOrDefault(binding => binding.Names(rule));
+        var bound = definition.RulesOn.FirstOrDefault(binding => binding.Matches(rule));
         // the day itself may be counted by a rule
         return bound is null || ruleDateGuard.IsEntered
             ? null
@@ -121,7 +121,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     internal IValues ValuesOnDayOf(HumanStep step, JsonElement data, string outcome)
     {
         var day = EventDateOf(step, data);
-        return new CaseValues(this, step.Id, data, day, [], outcome) { Begun = day < Today ? (step.Id, day) : null };
+        return new CaseValues(this, step.Id, data, day, [], outcome) { AssumedStart = day < Today ? (step.Id, day) : null };
     }
 
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
@@ -143,7 +143,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     internal DateOnly EventDateOf(HumanStep step, JsonElement data) =>
         step.EventDate is { } field && data.Property(field) is { } value && Value.From(value).Day is { } day
             ? day
-            : StepDay.OfLastPaper(data, step) ?? Today;
+            : StepDay.DateOfLastPaper(data, step) ?? Today;
 
     internal bool IsDone(string step) => State.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
 

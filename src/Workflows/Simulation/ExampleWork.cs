@@ -29,12 +29,12 @@ public sealed record ExampleWork
 
     private const string SampleFile = "00000000-0000-0000-0000-000000000001";
 
-    internal const string Reason = "Lý do mẫu";
+    internal const string SampleReason = "Lý do mẫu";
 
     /// <summary>The command that a person gives.</summary>
-    public CompleteWorkItem For(SimulatedProvince province, SimulatedCase @case, WorkItem item, Actor by)
+    public CompleteWorkItem BuildCommand(SimulatedProvince province, SimulatedCase @case, WorkItem item, Actor by)
     {
-        var offer = province.Look(@case, item.Id, by);
+        var offer = province.PreviewTask(@case, item.Id, by);
         var step = offer.Step ?? @case.Definition.Step(item.Step);
         var outcome = Outcome
             ?? (offer.FindsOutcome ? null : offer.Outcomes.Select(offered => offered.Outcome.Id).FirstOrDefault());
@@ -54,7 +54,7 @@ public sealed record ExampleWork
             outcome,
             form,
             DossierTicks(province, @case, step, outcome, form),
-            Comment ?? (chosen?.CommentRequired == true ? Reason : null),
+            Comment ?? (chosen?.CommentRequired == true ? SampleReason : null),
             ReturnTo
         )
         {
@@ -95,7 +95,7 @@ public sealed record ExampleWork
         {
             var values = run.Values(step, JsonSerializer.SerializeToElement(data), outcome);
             return field.ShownWhen!.Holds(values)
-                ? FormExamples.Invent(field, new(values, run.Today, new RunDirectory(run, run.Today)))
+                ? FormExamples.CreateExample(field, new(values, run.Today, new RunDirectory(run, run.Today)))
                 : null;
         }
     }
@@ -208,7 +208,7 @@ public sealed partial class SimulatedProvince
                 item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
                     ?? item.Assignees[0]
             );
-        var decision = Handle(@case, (work ?? new ExampleWork()).For(this, @case, item, actor));
+        var decision = Handle(@case, (work ?? new ExampleWork()).BuildCommand(this, @case, item, actor));
         if (decision is not Accepted { Answer.ConfirmWorkItem: { } confirm })
             return decision;
         return Handle(

@@ -315,7 +315,7 @@ public sealed record ScenarioStep
             );
 
     /// <summary>The calendar with the dates that this step removes and sets.</summary>
-    internal WorkingCalendar Changed(WorkingCalendar calendar)
+    internal WorkingCalendar ApplyToCalendar(WorkingCalendar calendar)
     {
         foreach (var day in Remove ?? [])
             calendar = calendar.Without(day);

@@ -26,21 +26,21 @@ internal sealed record ExpectationLabel(ImmutableArray<object> Path, string Engl
 /// <param name="fail">takes the English and the Vietnamese sentence of a difference</param>
 internal sealed class ScenarioComparison(SimulatedProvince province, Action<string, string, ExpectationChange?> fail)
 {
-    public void Same<T>(ExpectationLabel topic, T expected, T found)
+    public void ExpectEqual<T>(ExpectationLabel topic, T expected, T found)
     {
         if (!EqualityComparer<T>.Default.Equals(expected, found))
-            Differs(topic, expected, found);
+            ReportDifference(topic, expected, found);
     }
 
-    public void SameSet(ExpectationLabel topic, IEnumerable<string> expected, IEnumerable<string> found)
+    public void ExpectSameSet(ExpectationLabel topic, IEnumerable<string> expected, IEnumerable<string> found)
     {
         string[] expectedIds = [.. expected.Order(StringComparer.Ordinal)];
         string[] foundIds = [.. found.Order(StringComparer.Ordinal)];
         if (Print(expectedIds) != Print(foundIds))
-            Differs(topic, expectedIds, foundIds);
+            ReportDifference(topic, expectedIds, foundIds);
     }
 
-    public void Differs(ExpectationLabel topic, object? expected, object? found)
+    public void ReportDifference(ExpectationLabel topic, object? expected, object? found)
     {
         var organisations = province.Organisations;
         JsonElement? written = found is null || topic.IsConverted ? null : JsonSerializer.SerializeToElement(found);

@@ -62,12 +62,12 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     public string Refused(string? step, Refusal refusal)
     {
         if (step is null)
-            return $"Hệ thống từ chối: {GetName(refusal)}";
-        var why = refusal.Code == Refusal.AlreadyDone.Code ? CurrentPosition : GetName(refusal);
+            return $"Hệ thống từ chối: {RefusalText(refusal)}";
+        var why = refusal.Code == Refusal.AlreadyDone.Code ? CurrentPosition : RefusalText(refusal);
         return $"Không làm được bước {Step(step)}. {why}";
     }
 
-    public static string GetName(Refusal refusal)
+    public static string RefusalText(Refusal refusal)
     {
         var errors = refusal.Errors.Values.SelectMany(sentences => sentences);
         return string.Join(' ', errors.DefaultIfEmpty(refusal.Sentence).Select(sentence => sentence.Vi));

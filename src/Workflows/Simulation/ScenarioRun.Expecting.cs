@@ -84,7 +84,7 @@ public sealed partial class ScenarioRun
     {
         var answer = (decision as Accepted)?.Answer;
         if (expected.Outcome is { } outcome && decision is not Refused)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["outcome"], "the outcome", "Kết quả của bước") { NameOf = id => Names.Outcome(step, id) },
                 outcome,
                 answer?.Outcome
@@ -100,13 +100,13 @@ public sealed partial class ScenarioRun
         if (expected.Opened is { } procedure && opened.All(@case => @case.State.Procedure != procedure))
             Fail($"no case of {procedure} was opened", "Hệ thống không tự mở hồ sơ như kịch bản ghi.", new(["opened"]));
         if (expected.LateEntry is { } late)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["lateEntry"], "on-time status of the backdated entry", "Nhập sau mà không bị tính trễ"),
                 late,
                 ActualValues.IsLateEntry(Current)
             );
         if (expected.Moves is { } moves)
-            compare.SameSet(
+            compare.ExpectSameSet(
                 new(["moves"], "the list of moved deadlines", "Các hạn đổi theo lịch làm việc")
                 {
                     IsConverted = true,
@@ -122,7 +122,7 @@ public sealed partial class ScenarioRun
     private void CheckWork(ScenarioExpectation expected)
     {
         if (expected.WaitsAt is { } waits)
-            compare.SameSet(
+            compare.ExpectSameSet(
                 new(["waitsAt"], "the current step", "Bước đang chờ") { NameOf = Names.Step },
                 waits,
                 Current
@@ -139,7 +139,7 @@ public sealed partial class ScenarioRun
         foreach (
             var (step, outcomes) in expected.Offers ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty
         )
-            compare.SameSet(
+            compare.ExpectSameSet(
                 new(["offers", step], $"the list of outcomes at {step}", $"Kết quả chọn được ở {Names.Step(step)}")
                 {
                     NameOf = id => Names.Outcome(step, id),
@@ -149,7 +149,7 @@ public sealed partial class ScenarioRun
             );
         foreach (var (step, fields) in expected.Form ?? ImmutableSortedDictionary<string, JsonElement>.Empty)
         foreach (var field in fields.EnumerateObject())
-            compare.Same(
+            compare.ExpectEqual(
                 new(
                     ["form", step, field.Name],
                     $"{step}.{field.Name}",
@@ -163,7 +163,7 @@ public sealed partial class ScenarioRun
                 OfferOf(step, null) is { } offer ? Value.GetValue(offer.Prefill, field.Name).Print() : NoForm
             );
         foreach (var (step, parts) in expected.Warns ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty)
-            compare.SameSet(
+            compare.ExpectSameSet(
                 new(["warns", step], $"the list of warnings at {step}", $"Lưu ý ở {Names.Step(step)}"),
                 parts,
                 OfferOf(step, null)?.Warnings.Select(warning => parts.FirstOrDefault(warning.Vi.Contains, warning.Vi))
@@ -174,19 +174,19 @@ public sealed partial class ScenarioRun
     private void CheckProgress(ScenarioExpectation expected)
     {
         foreach (var (step, times) in expected.Visits ?? ImmutableSortedDictionary<string, int>.Empty)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["visits", step], $"the number of visits to {step}", $"Số lần qua {Names.Step(step)}"),
                 times,
                 Current.State.Visits.GetValueOrDefault(step)?.Count ?? 0
             );
         if (expected.State is { } state)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["state"], "the status", "Trạng thái hồ sơ") { NameOf = ScenarioNames.State },
                 state,
                 Current.State.Status.ToId()
             );
         if (expected.Result is { } result)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["result"], "the result", "Kết quả hồ sơ") { NameOf = Names.Result },
                 result,
                 Current.State.Outcome
@@ -211,7 +211,7 @@ public sealed partial class ScenarioRun
             on is { } day && field is not null
                 ? JsonSerializer.SerializeToElement(new JsonObject { [field] = day.ToIso() })
                 : null;
-        return Province.Look(Current, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
+        return Province.PreviewTask(Current, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
     }
 
     private void CheckDeadlines(ScenarioExpectation expected)
@@ -238,13 +238,13 @@ public sealed partial class ScenarioRun
                 continue;
             }
             if (deadline.Due is { } due)
-                compare.Same(
+                compare.ExpectEqual(
                     new(["deadline", index, "due"], $"the deadline for {deadline.Of}", $"Hạn của {name}"),
                     due,
                     found.Due
                 );
             if (deadline.Statutory is { } statutory)
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["deadline", index, "statutory"],
                         $"the statutory flag of {deadline.Of}",
@@ -254,7 +254,7 @@ public sealed partial class ScenarioRun
                     found.Statutory
                 );
             if (deadline.Start is { } start)
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["deadline", index, "start"],
                         $"the start of {deadline.Of}",
@@ -289,7 +289,7 @@ public sealed partial class ScenarioRun
         {
             var lateDays = Current.Events.OfType<DeadlineEnded>().LastOrDefault(ended => ended.Of == late.Of)?.LateDays;
             ImmutableArray<object> path = lateDays is null ? ["late"] : ["late", "workingDays"];
-            compare.Same(
+            compare.ExpectEqual(
                 new(
                     path,
                     $"the number of working days overdue for {late.Of}",
@@ -300,18 +300,18 @@ public sealed partial class ScenarioRun
             );
         }
         foreach (var (index, mail) in (expected.Mails ?? []).Index())
-            if (!Sent.Any(sent => Matches(mail, sent)))
+            if (!SentMails.Any(sent => Matches(mail, sent)))
                 Fail(
                     $"no email {mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to "
                         + $"{string.Join(", ", mail.To ?? [])}; sent: "
-                        + $"{string.Join("; ", Sent.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}",
+                        + $"{string.Join("; ", SentMails.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}",
                     $"Ngày {ScenarioNames.Value(mail.On)} không có thư như kịch bản ghi.",
                     new(["mails", index])
                 );
         foreach (var (day, count) in expected.MailsOn ?? ImmutableSortedDictionary<string, int>.Empty)
         {
             var on = Dates.ParseIso(day);
-            var found = Sent.Where(mail => mail.On == on && mail.Rung is not null).ToArray();
+            var found = SentMails.Where(mail => mail.On == on && mail.Rung is not null).ToArray();
             if (found.Length != count)
                 Fail(
                     $"{Plural.Format(found.Length, "email")} on {day}, not {count}: "
@@ -321,7 +321,7 @@ public sealed partial class ScenarioRun
                 );
         }
         foreach (var (step, days) in expected.WorkingDaysAt ?? ImmutableSortedDictionary<string, int>.Empty)
-            compare.Same(
+            compare.ExpectEqual(
                 new(
                     ["workingDaysAt", step],
                     $"the number of working days at {step}",
@@ -334,7 +334,7 @@ public sealed partial class ScenarioRun
             );
     }
 
-    private IEnumerable<SimulatedMail> Sent => Province.Mails.Where(mail => mail.Case == Current);
+    private IEnumerable<SimulatedMail> SentMails => Province.Mails.Where(mail => mail.Case == Current);
 
     private bool Matches(ExpectedMail expected, SimulatedMail mail) =>
         mail.On == expected.On
@@ -351,7 +351,7 @@ public sealed partial class ScenarioRun
         && (
             expected.To is not { } posts
             || posts
-                .Select(post => post == "helper" ? setting.Helper!.Value : Post(post).Person!.Value)
+                .Select(post => post == "helper" ? setting.Helper!.Value : HolderOfPost(post).Person!.Value)
                 .ToHashSet()
                 .SetEquals(mail.To.Select(to => to.Person))
         );
@@ -378,7 +378,7 @@ public sealed partial class ScenarioRun
                 continue;
             }
             if (paper.Number is { } given)
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["document", index, "number"],
                         $"the number of {paper.Code}",
@@ -388,7 +388,7 @@ public sealed partial class ScenarioRun
                     found.Number
                 );
             if (paper.Date is { } date)
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["document", index, "date"],
                         $"the date of {paper.Code}",
@@ -399,7 +399,7 @@ public sealed partial class ScenarioRun
                 );
         }
         foreach (var (code, state) in expected.Dossier ?? ImmutableSortedDictionary<string, string>.Empty)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["dossier", code], $"the dossier item {code}", $"Tình trạng giấy tờ {Names.Paper(code)}")
                 {
                     NameOf = id => DossierState.NameOf(id).Vi,
@@ -417,7 +417,7 @@ public sealed partial class ScenarioRun
                 ? Province.Register.Member(person, Province.Today, Province.Now)
                 : null;
             foreach (var property in register.EnumerateObject())
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["register", property.Name],
                         $"the register's {property.Name}",
@@ -439,7 +439,7 @@ public sealed partial class ScenarioRun
     {
         foreach (var (index, record) in (expected.Records ?? []).Index())
         {
-            var kind = Province.Rules.AnyKind(record.Record, Province.Today);
+            var kind = Province.Rules.FindAnyKind(record.Record, Province.Today);
             var name = ScenarioNames.Record(kind, record.Record);
             var person = record.Of is { } of ? new PersonId(IdOf(of.TrimStart('@'))) : Current.State.Subject.Person;
             var actual = Province
@@ -454,13 +454,13 @@ public sealed partial class ScenarioRun
             if (actual is null)
                 continue;
             if (record.From is { } from)
-                compare.Same(
+                compare.ExpectEqual(
                     new(["records", index, "from"], $"the first day of {record.Record}", $"Ngày bắt đầu của {name}"),
                     from,
                     actual.From
                 );
             if (record.To is { } to)
-                compare.Same(
+                compare.ExpectEqual(
                     new(["records", index, "to"], $"the last day of {record.Record}", $"Ngày cuối của {name}"),
                     to,
                     actual.To
@@ -468,7 +468,7 @@ public sealed partial class ScenarioRun
             if (record.Values is not { } values)
                 continue;
             foreach (var value in values.EnumerateObject())
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["records", index, "values", value.Name],
                         $"{record.Record}.{value.Name}",
@@ -487,7 +487,7 @@ public sealed partial class ScenarioRun
     private void CheckMemberCounts(ScenarioExpectation expected)
     {
         if (expected.Headcount is { } members)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["headcount"], "the headcount", "Số đảng viên của chi bộ"),
                 members,
                 Province
@@ -497,7 +497,7 @@ public sealed partial class ScenarioRun
         if (expected.Base is { } @base)
         {
             var found = Province.Evaluate(Current, run => run.Bodies.CellBase(@base.On, null));
-            compare.Same(
+            compare.ExpectEqual(
                 new(
                     ["base", "size"],
                     $"the number of eligible voters on {@base.On:yyyy-MM-dd}",
@@ -507,7 +507,7 @@ public sealed partial class ScenarioRun
                 found.Size
             );
             if (@base.Counts is { } counts)
-                compare.Same(
+                compare.ExpectEqual(
                     new(
                         ["base", "counts"],
                         "the subject's eligibility to vote",
@@ -524,25 +524,25 @@ public sealed partial class ScenarioRun
         if (expected.Competence is not { } competence)
             return;
         var table = Province.Evaluate(Current, run => run.Competence.On(competence.On));
-        compare.Same(
+        compare.ExpectEqual(
             new(["competence", "case"], "the applicable competence rule", "Dòng của bảng thẩm quyền"),
             competence.Case,
             table.Case
         );
         if (competence.Proposer is { } proposer)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["competence", "proposer"], "the proposer", "Tổ chức đề nghị") { IsConverted = true },
                 proposer.ValueKind == JsonValueKind.Null ? null : Place(proposer.GetString()!),
                 table.Proposer
             );
         if (competence.Decider is { } decider)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["competence", "decider"], "the decider", "Tổ chức quyết định") { IsConverted = true },
                 Place(decider),
                 table.Decider
             );
         if (competence.Body is { } body)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["competence", "body"], "the body", "Tập thể quyết định")
                 {
                     NameOf = id => Province.Organisations.Bodies.NameOf(id),
@@ -551,7 +551,7 @@ public sealed partial class ScenarioRun
                 table.DeciderBody
             );
         if (competence.Needed is { } needed)
-            compare.Same(
+            compare.ExpectEqual(
                 new(["competence", "needed"], "the number of votes needed", "Số phiếu cần có"),
                 needed,
                 Province

@@ -19,8 +19,8 @@ public sealed partial class ScenarioRun
             : CaseJson.Empty;
         var row = new RegisterRecord(0, record.Record, record.From, record.To, values);
         if (isOfPerson)
-            Province.Register.Note(name is null ? setting.Subject : new PersonId(IdOf(name)), null, row);
+            Province.Register.AddRecord(name is null ? setting.Subject : new PersonId(IdOf(name)), null, row);
         else
-            Province.Register.Note(null, name is null ? subjectOrganisation : Place(name), row);
+            Province.Register.AddRecord(null, name is null ? subjectOrganisation : Place(name), row);
     }
 }

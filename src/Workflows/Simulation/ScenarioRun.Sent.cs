@@ -10,7 +10,7 @@ public sealed partial class ScenarioRun
     {
         if (expected.Sent is null)
             return;
-        var messages = Current.Entries.SelectMany(entry => entry.Events.Only<DataSent>()).ToArray();
+        var messages = Current.Entries.SelectMany(entry => entry.Events.OfKind<DataSent>()).ToArray();
         foreach (var (step, values) in expected.Sent)
         {
             if (messages.LastOrDefault(message => message.Step == step) is not { } sent)
@@ -29,7 +29,7 @@ public sealed partial class ScenarioRun
                 {
                     IsConverted = true,
                 };
-                compare.Same(
+                compare.ExpectEqual(
                     topic,
                     Value.From(value).ToJson()?.ToString(),
                     Value.GetValue(sent.Values, id).ToJson()?.ToString()

@@ -37,9 +37,9 @@ public sealed partial class ScenarioRun
     /// </summary>
     private ScenarioRun BeforeWaiting(ScenarioRun earlierRun)
     {
-        (earlierRun.number, earlierRun.decision) = (number, decision);
+        (earlierRun.stepNumber, earlierRun.decision) = (stepNumber, decision);
         earlierRun.failures.Add(failures[^1]);
-        earlierRun.moments.Add(ScenarioMoment.From(number, earlierRun));
+        earlierRun.moments.Add(ScenarioMoment.From(stepNumber, earlierRun));
         return earlierRun;
     }
 

@@ -24,7 +24,7 @@ public sealed partial class ScenarioRun
 
     /// <summary>The organisation that the case is about, if its subject is an organisation.</summary>
     private readonly OrganisationId subjectOrganisation;
-    private int number;
+    private int stepNumber;
     private SimulatedCase? current;
     private Decision? decision;
     private ImmutableArray<MovedDeadline> moved = [];
@@ -114,14 +114,14 @@ public sealed partial class ScenarioRun
         foreach (var step in variant.Steps)
         {
             cancel.ThrowIfCancellationRequested();
-            run.number++;
+            run.stepNumber++;
             var canContinue = run.Play(step);
-            run.moments.Add(ScenarioMoment.From(run.number, run));
+            run.moments.Add(ScenarioMoment.From(run.stepNumber, run));
             if (canContinue)
                 continue;
             if (!run.waitedInVain)
                 return run;
-            var beforeWait = variant with { Steps = variant.Steps[..(run.number - 1)] };
+            var beforeWait = variant with { Steps = variant.Steps[..(run.stepNumber - 1)] };
             return run.BeforeWaiting(Run(scenario, beforeWait, setting, definitions, checksReplay, cancel));
         }
         return run;
@@ -137,7 +137,7 @@ public sealed partial class ScenarioRun
         copy.failures = [];
         copy.opened = [];
         copy.moments = [];
-        copy.number++;
+        copy.stepNumber++;
         try
         {
             copy.Play(step);
@@ -168,7 +168,7 @@ public sealed partial class ScenarioRun
             if (step is { Do: not "open", Period: { } period })
                 current = Province.Cases.LastOrDefault(@case => @case.State.Occasion?.Period?.Id == period)
                     ?? throw new InvalidOperationException($"There is no case for {period}.");
-            Do(step);
+            RunCommand(step);
             if (step.Expect is { } expected)
                 Check(expected, step.Step);
         }
@@ -199,11 +199,11 @@ public sealed partial class ScenarioRun
 
     private void Fail(string sentence, string vietnamese, ExpectationChange? change = null) =>
         failures.Add(
-            new ScenarioFailure(number, sentence) { Explanation = new(vietnamese, sentence), Change = change }
+            new ScenarioFailure(stepNumber, sentence) { Explanation = new(vietnamese, sentence), Change = change }
         );
 
     private void FailRefusal(string sentence, string vietnamese) =>
-        failures.Add(new(number, sentence) { Explanation = new(vietnamese, sentence), QuotesExpectedRefusal = true });
+        failures.Add(new(stepNumber, sentence) { Explanation = new(vietnamese, sentence), QuotesExpectedRefusal = true });
 
     private ScenarioNames Names => new(current);
 
@@ -211,13 +211,13 @@ public sealed partial class ScenarioRun
     {
         if (step is not { Do: "go", To: { } goal } || current is null)
             return $"Không thực hiện được như đã ghi ({cause})";
-        var refusal = Refusal is null ? "" : $" {ScenarioNames.GetName(Refusal)}";
+        var refusal = Refusal is null ? "" : $" {ScenarioNames.RefusalText(Refusal)}";
         return $"Hồ sơ không đi tới {Names.Step(goal)}. {Names.CurrentPosition}{refusal}";
     }
 
     private SimulatedCase Current => current ?? throw new InvalidOperationException("No case is open yet.");
 
-    private void Do(ScenarioStep step)
+    private void RunCommand(ScenarioStep step)
     {
         switch (step.Do)
         {
@@ -230,8 +230,8 @@ public sealed partial class ScenarioRun
                 decision = Province.Complete(
                     Current,
                     step.Step!,
-                    Work(step.Outcome, step.Data, step.ShortForm, step),
-                    By(step)
+                    BuildWork(step.Outcome, step.Data, step.ShortForm, step),
+                    ActorOf(step)
                 );
                 break;
             case "go":
@@ -277,7 +277,7 @@ public sealed partial class ScenarioRun
             procedure,
             ofOrganisation ? subjectOrganisation : setting.Cell,
             caseSubject,
-            By(step) ?? Post(other is null ? opener : OpenerOf(other)),
+            ActorOf(step) ?? HolderOfPost(other is null ? opener : OpenerOf(other)),
             step.Data is { } data ? JsonSerializer.SerializeToElement(ResolveNames(data)) : null,
             period: step.Period
         );
@@ -311,7 +311,7 @@ public sealed partial class ScenarioRun
                 var positions = string.Join(", ", state.Tokens.Values.Select(PositionOf));
                 throw new InvalidOperationException($"is waiting at {positions} ({state.Status} {state.Outcome})");
             }
-            var work = Work(
+            var work = BuildWork(
                 step.Outcomes?.GetValueOrDefault(next.Step),
                 GetData(step.With, next.Step),
                 GetData(step.Votes, next.Step),
@@ -327,7 +327,7 @@ public sealed partial class ScenarioRun
     private static JsonElement? GetData(ImmutableSortedDictionary<string, JsonElement>? given, string step) =>
         given is not null && given.TryGetValue(step, out var found) ? found : null;
 
-    private ExampleWork Work(string? outcome, JsonElement? data, JsonElement? shortForm, ScenarioStep? step) =>
+    private ExampleWork BuildWork(string? outcome, JsonElement? data, JsonElement? shortForm, ScenarioStep? step) =>
         new()
         {
             Outcome = outcome,
@@ -346,11 +346,11 @@ public sealed partial class ScenarioRun
 
     private Command CommandOf(ScenarioStep step)
     {
-        var reason = step.Reason ?? ExampleWork.Reason;
+        var reason = step.Reason ?? ExampleWork.SampleReason;
         var on = step.On ?? Province.Today;
         var data = step.Data is { } given ? JsonSerializer.SerializeToElement(ResolveNames(given)) : (JsonElement?)null;
         var usualPost = step.Do == "extend" ? "committee-secretary@decider" : "cell-secretary@cell";
-        var by = By(step) ?? WhoRaises(step) ?? Post(usualPost);
+        var by = ActorOf(step) ?? WhoRaises(step) ?? HolderOfPost(usualPost);
         return step.Do switch
         {
             "tick" => new TickDossier(
@@ -390,12 +390,12 @@ public sealed partial class ScenarioRun
 
     private void ChangeCalendar(ScenarioStep step)
     {
-        var calendar = step.Changed(Province.Calendar);
-        moved = Province.Preview(calendar);
+        var calendar = step.ApplyToCalendar(Province.Calendar);
+        moved = Province.PreviewRecount(calendar);
         Province.Recount(calendar, step.Reason ?? "Lịch làm việc thay đổi");
     }
 
-    private Actor? By(ScenarioStep step) => step.By is { } post ? Post(post) : null;
+    private Actor? ActorOf(ScenarioStep step) => step.By is { } post ? HolderOfPost(post) : null;
 
     /// <summary>
     /// Returns the default opener of a case: the cell's secretary or, if that post may not open it, the first post that the workflow names.
@@ -408,7 +408,7 @@ public sealed partial class ScenarioRun
             : $"{Roles.CellSecretary}@{Places.Cell}";
 
     /// <summary>Returns today's holder of a post, which is given as role@place.</summary>
-    private Actor Post(string post)
+    private Actor HolderOfPost(string post)
     {
         if (post is ['@', .. var alias])
         {

@@ -11,7 +11,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
     private const string Expect = "expect";
 
     /// <summary>These expectations are about the response to one command. All others are about the case.</summary>
-    private static readonly string[] AboutResponse =
+    private static readonly string[] ResponseExpectations =
     [
         "refused",
         "errorAt",
@@ -23,7 +23,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
     ];
 
     /// <summary>These properties of a step do not belong to its command.</summary>
-    private static readonly string[] BesideCommand = ["at", "case", "period", Expect];
+    private static readonly string[] NonCommandProperties = ["at", "case", "period", Expect];
 
     /// <summary>Removes the cause of the run's first failure.</summary>
     /// <returns>what was changed; null when a person must rewrite the scenario</returns>
@@ -45,8 +45,8 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
             step["to"] = before.Lines.FirstOrDefault(line => line.From == id)?.To;
         else
         {
-            Extract(step, name => !BesideCommand.Contains(name));
-            Extract(step[Expect], name => AboutResponse.Contains(name));
+            Extract(step, name => !NonCommandProperties.Contains(name));
+            Extract(step[Expect], name => ResponseExpectations.Contains(name));
         }
         return new($"Không làm bước “{removed.Label.Vi}” nữa.", $"Removed the step “{removed.Label.En}”.");
     }
@@ -60,7 +60,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
         if (id is null || wasRefusedItself)
             return null;
         var openedBy = Array.FindLastIndex(moments, moment => !moment.Waiting.Contains(id)) + 1;
-        var aboutCase = Extract(steps[openedBy]![Expect], name => !AboutResponse.Contains(name));
+        var aboutCase = Extract(steps[openedBy]![Expect], name => !ResponseExpectations.Contains(name));
         steps.Insert(
             openedBy + 1,
             new JsonObject

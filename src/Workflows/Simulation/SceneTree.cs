@@ -58,7 +58,7 @@ public sealed class SceneTree
         this.postBook = postBook;
         AddOrganisations();
         AddCell();
-        AddOthers();
+        AddOtherCells();
         AddCommittees();
         AddInspection();
         AddCustomPosts();
@@ -122,20 +122,20 @@ public sealed class SceneTree
 
     private void AddOrganisations()
     {
-        Add(Province, null, "Đảng bộ tỉnh Mẫu", "Mẫu Province", Always(OrganisationTypes.Province));
+        AddOrganisation(Province, null, "Đảng bộ tỉnh Mẫu", "Mẫu Province", Always(OrganisationTypes.Province));
         var communeTypes = Reformed(OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee);
         var grassrootsTypes = Reformed(OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee);
         var grassrootsCellTypes = Reformed(OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell);
         var cellTypes = Always(OrganisationTypes.Cell);
-        Add(Commune, Province, "Đảng bộ xã Mẫu 01", "Mẫu 01 Commune", communeTypes);
-        Add(OtherCommune, Province, "Đảng bộ xã Mẫu 02", "Mẫu 02 Commune", communeTypes);
-        Add(OtherGrassroots, OtherCommune, "Đảng bộ cơ sở Mẫu 02", "Mẫu 02 Grassroots Committee", grassrootsTypes);
-        Add(OtherCommuneCell, OtherGrassroots, "Chi bộ Mẫu 02-1", "Cell 1 of Mẫu 02", cellTypes);
-        Add(Offices, Commune, "Chi bộ Văn phòng", "Office Cell", grassrootsCellTypes);
+        AddOrganisation(Commune, Province, "Đảng bộ xã Mẫu 01", "Mẫu 01 Commune", communeTypes);
+        AddOrganisation(OtherCommune, Province, "Đảng bộ xã Mẫu 02", "Mẫu 02 Commune", communeTypes);
+        AddOrganisation(OtherGrassroots, OtherCommune, "Đảng bộ cơ sở Mẫu 02", "Mẫu 02 Grassroots Committee", grassrootsTypes);
+        AddOrganisation(OtherCommuneCell, OtherGrassroots, "Chi bộ Mẫu 02-1", "Cell 1 of Mẫu 02", cellTypes);
+        AddOrganisation(Offices, Commune, "Chi bộ Văn phòng", "Office Cell", grassrootsCellTypes);
         if (IsGrassrootsCell)
         {
-            Add(Cell, Commune, "Chi bộ Mẫu 01", "Cell 1", grassrootsCellTypes);
-            Add(OtherCell, Commune, "Chi bộ Mẫu 01-2", "Cell 2", grassrootsCellTypes);
+            AddOrganisation(Cell, Commune, "Chi bộ Mẫu 01", "Cell 1", grassrootsCellTypes);
+            AddOrganisation(OtherCell, Commune, "Chi bộ Mẫu 01-2", "Cell 2", grassrootsCellTypes);
             return;
         }
         var flag = scene.Delegated ? OrganisationFlags.DelegatedToAdmit : null;
@@ -143,12 +143,12 @@ public sealed class SceneTree
             scene.Kind == UnderProvince
                 ? (Province, Always(OrganisationTypes.GrassrootsCommittee))
                 : (Commune, grassrootsTypes);
-        Add(Grassroots, parent, "Đảng bộ cơ sở Mẫu 01", "Grassroots Committee", types, flag);
+        AddOrganisation(Grassroots, parent, "Đảng bộ cơ sở Mẫu 01", "Grassroots Committee", types, flag);
         var sectionalTypes = Always(OrganisationTypes.SectionalCommittee);
         if (scene.Sectional)
-            Add(Sectional, Grassroots, "Đảng bộ bộ phận Mẫu 01", "Sectional Committee", sectionalTypes);
-        Add(Cell, scene.Sectional ? Sectional : Grassroots, "Chi bộ Mẫu 01", "Cell 1", cellTypes);
-        Add(OtherCell, Grassroots, "Chi bộ Mẫu 01-2", "Cell 2", cellTypes);
+            AddOrganisation(Sectional, Grassroots, "Đảng bộ bộ phận Mẫu 01", "Sectional Committee", sectionalTypes);
+        AddOrganisation(Cell, scene.Sectional ? Sectional : Grassroots, "Chi bộ Mẫu 01", "Cell 1", cellTypes);
+        AddOrganisation(OtherCell, Grassroots, "Chi bộ Mẫu 01-2", "Cell 2", cellTypes);
     }
 
     private static ImmutableArray<Dated<string>> Always(string type) => Dated.Since(type, Founded);
@@ -157,7 +157,7 @@ public sealed class SceneTree
     private static ImmutableArray<Dated<string>> Reformed(string before, string after) =>
         [new(before, Founded, LastDateOfOldTypes), new(after, LastDateOfOldTypes.AddDays(1))];
 
-    private void Add(
+    private void AddOrganisation(
         OrganisationId id,
         OrganisationId? parent,
         string name,
@@ -194,7 +194,7 @@ public sealed class SceneTree
         {
             // The scene's other probationary members have dates far from the scenario's days, so that their own cases do not open during it.
             var person = new PersonId(800 + number);
-            var record = Person(person, Cell) with { JoinDate = new(2040, 1, 2), ProbationEnd = new(2041, 1, 2) };
+            var record = NewMemberRecord(person, Cell) with { JoinDate = new(2040, 1, 2), ProbationEnd = new(2041, 1, 2) };
             AddRow(record with { State = MemberStates.Probationary }, Founded);
         }
         AddPost(Official(1), Cell, Roles.CellSecretary);
@@ -203,14 +203,14 @@ public sealed class SceneTree
         if (scene.Officials >= 3)
             AddPost(Official(3), Cell, Roles.Teller);
         if (scene.CellCommittee > 0)
-            Seat(Cell, Bodies.CellCommittee, Enumerable.Range(1, scene.CellCommittee).Select(Official));
+            AddSeats(Cell, Bodies.CellCommittee, Enumerable.Range(1, scene.CellCommittee).Select(Official));
         if (!IsGrassrootsCell)
             return;
         foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk])
             AddPost(Official(1), Cell, role);
     }
 
-    private void AddOthers()
+    private void AddOtherCells()
     {
         foreach (var (cell, first) in new[] { (OtherCell, 1000), (OtherCommuneCell, 1100) })
         {
@@ -261,10 +261,10 @@ public sealed class SceneTree
                 AddOfficial(person, Offices, scene.CommitteeMarks?.GetValueOrDefault(holders.Count + 1));
                 holders.Add(person);
             }
-            Seat(id, Bodies.FullCommittee, holders.Take(id == Grassroots ? scene.Committee : committeeSize));
-            Seat(id, Bodies.StandingCommittee, holders.Take(standingSize));
+            AddSeats(id, Bodies.FullCommittee, holders.Take(id == Grassroots ? scene.Committee : committeeSize));
+            AddSeats(id, Bodies.StandingCommittee, holders.Take(standingSize));
             if (id == Province)
-                Seat(id, Bodies.PermanentMembers, holders.Take(standingSize));
+                AddSeats(id, Bodies.PermanentMembers, holders.Take(standingSize));
         }
     }
 
@@ -289,7 +289,7 @@ public sealed class SceneTree
                 AddOfficial(person, Offices);
             AddPost(commission[0], id, Roles.InspectionHead);
             AddPost(commission[1], id, Roles.InspectionOfficer);
-            Seat(id, Bodies.InspectionCommission, commission);
+            AddSeats(id, Bodies.InspectionCommission, commission);
         }
     }
 
@@ -326,7 +326,7 @@ public sealed class SceneTree
             ),
         };
         if (postBook.Bodies.IsKnown(post.Split('@')[0]))
-            Seat(at, post.Split('@')[0], [person]);
+            AddSeats(at, post.Split('@')[0], [person]);
         else
             AddPost(person, at, post.Split('@')[0]);
     }
@@ -334,7 +334,7 @@ public sealed class SceneTree
     private void AddProbationer(ScenarioSubject subject, DateOnly joined)
     {
         var decided = subject.DecisionDate ?? joined.AddMonths(-1);
-        var record = Person(Subject, Cell, subject.Name ?? "Đảng viên dự bị 001") with
+        var record = NewMemberRecord(Subject, Cell, subject.Name ?? "Đảng viên dự bị 001") with
         {
             State = MemberStates.Probationary,
             BirthDate = subject.BirthDate ?? joined.AddYears(-30),
@@ -370,7 +370,7 @@ public sealed class SceneTree
     /// <summary>A full member with the right to vote, counted in a cell from a day.</summary>
     public static MemberRow OfficialRow(PersonId person, OrganisationId cell, DateOnly from, Instant recorded) =>
         new(
-            Person(person, cell) with
+            NewMemberRecord(person, cell) with
             {
                 State = MemberStates.Official,
                 JoinDate = Founded,
@@ -383,7 +383,7 @@ public sealed class SceneTree
             "scene"
         );
 
-    private static MemberRecord Person(PersonId person, OrganisationId cell, string? name = null) =>
+    private static MemberRecord NewMemberRecord(PersonId person, OrganisationId cell, string? name = null) =>
         new(
             person,
             name ?? string.Create(CultureInfo.InvariantCulture, $"Đảng viên {person.Value:0000}"),
@@ -397,7 +397,7 @@ public sealed class SceneTree
     private void AddPost(PersonId person, OrganisationId organisation, string role) =>
         positions.Add(new Position(positions.Count + 1, person, NameOf(person), organisation, role, Founded));
 
-    private void Seat(OrganisationId organisation, string body, IEnumerable<PersonId> people) =>
+    private void AddSeats(OrganisationId organisation, string body, IEnumerable<PersonId> people) =>
         seats.AddRange(people.Select(person => new BodyMember(organisation, body, person, NameOf(person), Founded)));
 
     private string NameOf(PersonId person) => members.First(row => row.Person == person).Record.Name;

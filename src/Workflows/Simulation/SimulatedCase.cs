@@ -62,7 +62,7 @@ public sealed class SimulatedCase
             : null;
     }
 
-    internal CaseState Before(int entry) => CaseEntry.Fold(entries.Where(earlier => earlier.Number < entry));
+    internal CaseState Before(int entry) => CaseEntry.Replay(entries.Where(earlier => earlier.Number < entry));
 
     private static string? Difference(string found, string expected)
     {

@@ -30,7 +30,7 @@ public sealed partial class SimulatedProvince
         @case.Definition = next;
         var decision = Handle(
             @case,
-            new MigrateCase(before, next.VersionId, mapping, ExampleWork.Reason) { By = administrator }
+            new MigrateCase(before, next.VersionId, mapping, ExampleWork.SampleReason) { By = administrator }
         );
         if (decision is not Accepted)
             @case.Definition = before;

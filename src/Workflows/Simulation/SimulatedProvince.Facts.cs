@@ -23,7 +23,7 @@ public sealed partial class SimulatedProvince
             AreSimulated = true,
             FindVersion = version => cases.Find(other => other.State.DefinitionVersion == version)?.Definition,
             // the engine's own tests load facts as a host does
-            Source = ChecksReplay ? null : key => LoadFact(@case, key),
+            FactProvider = ChecksReplay ? null : key => LoadFact(@case, key),
         };
         while (true)
         {
@@ -99,7 +99,7 @@ public sealed partial class SimulatedProvince
             WaitingFact waiting => Waiting(waiting),
             OtherCaseFact other => cases.Single(candidate => candidate.Id == other.Case).State,
             RecordNumberFact number => Register.IsTaken(number),
-            MemberNumberFact number => Register.WithNumber(number.Number, Now),
+            MemberNumberFact number => Register.FindByMemberNumber(number.Number, Now),
             UnderReviewFact review => cases.Any(candidate =>
                 candidate.Id != review.Except
                 && !candidate.State.IsClosed
@@ -124,7 +124,7 @@ public sealed partial class SimulatedProvince
                     )
                 ),
             RecordsFact records => Register.Records(records.Kind, records.Person, records.Organisation),
-            KeptRecordsFact kept => Register.Kept(kept, Now),
+            KeptRecordsFact kept => Register.ListKeptRecords(kept, Now),
             // a scenario simulates one case, so a campaign has no scope here
             ScopeFact => null,
             LaunchedFact launched => @case!

@@ -74,7 +74,7 @@ public sealed partial class SimulatedProvince
         var due = WithFacts(null, facts => DailyOpening.DayFor(definition, facts, member, Now));
         if (due is null || due > Today)
             return;
-        var key = WithFacts(null, facts => DailyOpening.Key(definition, facts, member, Now));
+        var key = WithFacts(null, facts => DailyOpening.KeyFor(definition, facts, member, Now));
         if (openedOnce.Add(key))
             Open(definition.Id, member.Cell, new Subject(Subject.Member, member.Id, null, member.Name), Actor.Clock);
     }

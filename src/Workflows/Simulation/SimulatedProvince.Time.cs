@@ -8,7 +8,7 @@ public sealed partial class SimulatedProvince
     /// <summary>The limit on simulated time. A clock that is moved to the next century would have to run through every day.</summary>
     private const int MaxYears = 30;
 
-    private DateOnly lastOpening;
+    private DateOnly lastOpeningDay;
 
     /// <summary>
     /// Moves the clock forward and does everything that falls due on the way, in order: deadlines, reminders, waits,
@@ -27,7 +27,7 @@ public sealed partial class SimulatedProvince
         {
             cancel.ThrowIfCancellationRequested();
             var due = NextDeadline();
-            var opening = Instant.StartOf(lastOpening.AddDays(1)) + OpeningHour;
+            var opening = Instant.StartOf(lastOpeningDay.AddDays(1)) + OpeningHour;
             if (due is { } next && next.At <= to && next.At <= opening)
             {
                 if (next.At > Now)
@@ -39,7 +39,7 @@ public sealed partial class SimulatedProvince
             {
                 if (opening > Now)
                     Now = opening;
-                lastOpening = lastOpening.AddDays(1);
+                lastOpeningDay = lastOpeningDay.AddDays(1);
                 OpenDueCases();
             }
             else
@@ -53,25 +53,25 @@ public sealed partial class SimulatedProvince
     /// Moves the clock to 08:00 of the next day with new work ("task"), an email ("mail") or an open deadline that is due ("deadline").
     /// Returns what happened, or null if nothing of that kind happens by the given last day.
     /// </summary>
-    public SimulatedRun? AdvanceUntil(string what, DateOnly atMost)
+    public SimulatedRun? AdvanceUntil(string eventKind, DateOnly lastDay)
     {
-        if (what == "deadline")
-            return NextDueDate() is { } due && due <= atMost ? AdvanceTo(due) : null;
+        if (eventKind == "deadline")
+            return NextDueDate() is { } due && due <= lastDay ? AdvanceTo(due) : null;
 
         var casesBefore = cases.Count;
         var mailsBefore = mails.Count;
-        var tasksBefore = OpenTasks();
+        var tasksBefore = OpenTaskIds();
         var deadlinesFired = 0;
-        for (var day = Today.AddDays(1); day <= atMost; day = day.AddDays(1))
+        for (var day = Today.AddDays(1); day <= lastDay; day = day.AddDays(1))
         {
             deadlinesFired += AdvanceTo(day).Deadlines;
-            var hasHappened = what == "mail" ? mails.Count > mailsBefore : HasNewWork();
+            var hasHappened = eventKind == "mail" ? mails.Count > mailsBefore : HasNewWork();
             if (hasHappened)
                 return new SimulatedRun(deadlinesFired, [.. cases.Skip(casesBefore)], [.. mails.Skip(mailsBefore)]);
         }
         return null;
 
-        bool HasNewWork() => cases.Count > casesBefore || !OpenTasks().IsSubsetOf(tasksBefore);
+        bool HasNewWork() => cases.Count > casesBefore || !OpenTaskIds().IsSubsetOf(tasksBefore);
     }
 
     /// <summary>The day of a deadline's reminder, by its place in the workflow or the preset; null if there is no such row.</summary>
@@ -84,7 +84,7 @@ public sealed partial class SimulatedProvince
     /// <summary>Moves the clock to 08:00 on a date.</summary>
     public SimulatedRun AdvanceTo(DateOnly day) => AdvanceTo(Instant.StartOf(day) + TimeSpan.FromHours(8));
 
-    private HashSet<(CaseId, int)> OpenTasks() =>
+    private HashSet<(CaseId, int)> OpenTaskIds() =>
         [.. cases.SelectMany(@case => @case.State.WorkItems.Keys.Select(item => (@case.Id, item)))];
 
     /// <summary>The first day after today on which a running deadline ends.</summary>

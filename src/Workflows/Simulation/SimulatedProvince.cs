@@ -69,11 +69,11 @@ public sealed partial class SimulatedProvince
         foreach (var row in scene.Members)
             Register.Add(row);
         foreach (var (organisation, record) in scene.Records)
-            Register.Note(null, organisation, record);
+            Register.AddRecord(null, organisation, record);
         accounts = [.. scene.Accounts];
         this.definitions = definitions.ToDictionary(definition => definition.Id);
         Now = start;
-        lastOpening = start.Day.AddDays(-1);
+        lastOpeningDay = start.Day.AddDays(-1);
     }
 
     public Instant Now { get; private set; }
@@ -112,7 +112,7 @@ public sealed partial class SimulatedProvince
     )
     {
         var definition = definitions[procedure];
-        var known = subject.Person;
+        var existingPerson = subject.Person;
         if (subject is { Kind: Subject.Applicant, Person: null })
             subject = subject with { Person = Register.NewPerson() };
         if (subject is { Kind: Subject.OrganisationKind, Organisation: null })
@@ -120,7 +120,7 @@ public sealed partial class SimulatedProvince
         if (
             definition.Start is { Single: true, Openings.IsEmpty: true, Every: null }
             && cases.FirstOrDefault(other =>
-                other.State.Procedure == procedure && !other.State.IsClosed && IsSame(other.State.Subject, subject)
+                other.State.Procedure == procedure && !other.State.IsClosed && IsSameSubject(other.State.Subject, subject)
             )
                 is { } open
         )
@@ -141,7 +141,7 @@ public sealed partial class SimulatedProvince
             return (null, decision);
         if (RefuseRepeatedOccasion(procedure, accepted.State) is { } repeated)
             return (null, Decision.Refuse(repeated));
-        if (known is null && subject is { Kind: Subject.Applicant, Person: { } person })
+        if (existingPerson is null && subject is { Kind: Subject.Applicant, Person: { } person })
             Record(
                 new(person, subject.Name, subject.Facts.BirthDate, "", "", MemberStates.Sympathiser, organisation),
                 Today,
@@ -158,20 +158,20 @@ public sealed partial class SimulatedProvince
     {
         if (state.Occasion is not { } occasion)
             return null;
-        var before = cases.FirstOrDefault(other =>
+        var earlierCase = cases.FirstOrDefault(other =>
             other.State.Procedure == procedure
             && other.State.Occasion?.Key == occasion.Key
-            && IsSame(other.State.Subject, state.Subject)
+            && IsSameSubject(other.State.Subject, state.Subject)
         );
-        if (before is null)
+        if (earlierCase is null)
             return null;
         return occasion.Period is { Name: var periodName }
             ? new Refusal(
                 "already-open",
-                $"Kỳ {periodName.Vi} của {state.Subject.Name} đã có hồ sơ {before.State.Number}.",
-                $"{state.Subject.Name} already has case {before.State.Number} for {periodName.En}."
+                $"Kỳ {periodName.Vi} của {state.Subject.Name} đã có hồ sơ {earlierCase.State.Number}.",
+                $"{state.Subject.Name} already has case {earlierCase.State.Number} for {periodName.En}."
             )
-            : AlreadyOpen(before);
+            : AlreadyOpen(earlierCase);
     }
 
     /// <summary>
@@ -191,7 +191,7 @@ public sealed partial class SimulatedProvince
     }
 
     /// <summary>What a task offers now.</summary>
-    public Offer Look(SimulatedCase @case, int workItem, Actor by, JsonElement? typed = null) =>
+    public Offer PreviewTask(SimulatedCase @case, int workItem, Actor by, JsonElement? typed = null) =>
         WithFacts(@case, facts => OfferWork.Preview(@case.State, @case.Definition, facts, workItem, by, Now, typed))
             is Offered offered
             ? offered.Offer
@@ -222,7 +222,7 @@ public sealed partial class SimulatedProvince
     }
 
     /// <summary>Which open deadlines another calendar would move; changes nothing.</summary>
-    public ImmutableArray<MovedDeadline> Preview(WorkingCalendar calendar) =>
+    public ImmutableArray<MovedDeadline> PreviewRecount(WorkingCalendar calendar) =>
         [
             .. from @case in cases
             where !@case.State.IsClosed
@@ -287,15 +287,15 @@ public sealed partial class SimulatedProvince
             .Where(effect => effect is MovedToCell or MovedIn)
             .Select(effect => effect.Of ?? @case.State.Subject.Person)
             .ToHashSet();
-        var ended = allEffects.OfType<OrganisationDissolved>().Select(effect => effect.Organisation).ToHashSet();
-        if (moved.Count + ended.Count == 0)
+        var dissolved = allEffects.OfType<OrganisationDissolved>().Select(effect => effect.Organisation).ToHashSet();
+        if (moved.Count + dissolved.Count == 0)
             return;
         foreach (
             var other in cases
                 .Where(candidate =>
                     candidate != @case
                     && !candidate.State.IsClosed
-                    && (moved.Contains(candidate.State.Subject.Person) || ended.Contains(candidate.State.Organisation))
+                    && (moved.Contains(candidate.State.Subject.Person) || dissolved.Contains(candidate.State.Organisation))
                 )
                 .ToArray()
         )
@@ -326,7 +326,7 @@ public sealed partial class SimulatedProvince
                 paperNumbers.Add((new PaperBook(issued.Paper.Issuer, issued.Series, issued.Year), issued.Paper.Number));
                 break;
             case Reminded reminded:
-                AddMail(reminded.Of, reminded.To, null, RungOf(@case, before, reminded), reminded.Due);
+                AddMail(reminded.Of, reminded.To, null, ReminderOffsetOf(@case, before, reminded), reminded.Due);
                 break;
             case NoticeSent notice:
                 AddMail(notice.Step, notice.To, notice.Subject);
@@ -368,17 +368,17 @@ public sealed partial class SimulatedProvince
         if (effect is MemberEffect member && (member.Of ?? @case.State.Subject.Person) is { } person)
             Register.Apply(person, member, Now, cause);
         else if (effect is RecordEffect record)
-            Register.Note(
+            Register.AddRecord(
                 record.Organisation is null ? record.Of : null,
                 record.Organisation,
                 record.Row,
                 record.Replaced
             );
         else if (effect is TreeEffect tree)
-            Organisations = Organisations.With(tree.Change(TreeContext.Create(Organisations, Now)));
+            Organisations = Organisations.With(tree.ComputeChange(TreeContext.Create(Organisations, Now)));
     }
 
-    private int? RungOf(SimulatedCase @case, CaseState before, Reminded reminded)
+    private int? ReminderOffsetOf(SimulatedCase @case, CaseState before, Reminded reminded)
     {
         var deadline = before.Deadlines.GetValueOrDefault(reminded.Deadline)
             ?? @case.State.Deadlines.GetValueOrDefault(reminded.Deadline);
@@ -402,7 +402,7 @@ public sealed partial class SimulatedProvince
             .Where(value => !value.IsEmpty)
             .Select(value => value.Print());
 
-    private static bool IsSame(Subject subject, Subject other) =>
+    private static bool IsSameSubject(Subject subject, Subject other) =>
         subject.Person is { } person
             ? person == other.Person
             : subject.Organisation is { } organisation && organisation == other.Organisation;

@@ -15,12 +15,12 @@ public sealed class SimulatedRegister
         PersonId,
         MemberRow[]
     >.Empty;
-    private readonly LoadedPeople? known;
+    private readonly LoadedPeople? loadedPeople;
 
     /// <summary>A cache that copies share until their rows change.</summary>
     private Dictionary<(OrganisationId Cell, DateOnly On, Instant Known), MemberRecord[]> rolls = [];
 
-    internal SimulatedRegister(LoadedPeople? known) => this.known = known;
+    internal SimulatedRegister(LoadedPeople? known) => this.loadedPeople = known;
 
     public IEnumerable<PersonId> Persons => rows.Keys;
 
@@ -29,7 +29,7 @@ public sealed class SimulatedRegister
     {
         if (rows.TryGetValue(person, out var history))
             return history;
-        return known is null || known.Persons.Contains(person) || person.Value >= FirstNewPersonId
+        return loadedPeople is null || loadedPeople.Persons.Contains(person) || person.Value >= FirstNewPersonId
             ? []
             : throw new MissingPeopleException { Person = person };
     }
@@ -42,7 +42,7 @@ public sealed class SimulatedRegister
 
     internal SimulatedRegister Copy()
     {
-        var copy = new SimulatedRegister(known) { rows = rows, rolls = rolls };
+        var copy = new SimulatedRegister(loadedPeople) { rows = rows, rolls = rolls };
         copy.records.AddRange(records);
         return copy;
     }
@@ -61,7 +61,7 @@ public sealed class SimulatedRegister
 
     private MemberRecord[] RecordsOf(OrganisationId cell, DateOnly on, Instant known)
     {
-        if (this.known is { } loaded && !loaded.Cells.Contains(cell))
+        if (this.loadedPeople is { } loaded && !loaded.Cells.Contains(cell))
             throw new MissingPeopleException { Cell = cell };
         if (rolls.TryGetValue((cell, on, known), out var roll))
             return roll;
@@ -74,7 +74,7 @@ public sealed class SimulatedRegister
 
     /// <summary>Returns a person id that is not used yet.</summary>
     public PersonId NewPerson() =>
-        new(Math.Max(known is null ? 1 : FirstNewPersonId, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
+        new(Math.Max(loadedPeople is null ? 1 : FirstNewPersonId, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
 
     private readonly List<(
         PersonId? Person,
@@ -99,7 +99,7 @@ public sealed class SimulatedRegister
                 .ThenBy(record => record.Id),
         ];
 
-    internal ImmutableArray<KeptRecord> Kept(KeptRecordsFact fact, Instant now) =>
+    internal ImmutableArray<KeptRecord> ListKeptRecords(KeptRecordsFact fact, Instant now) =>
         [
             .. from subject in records
                 .Where(row => row.Record.Kind == fact.Kind)
@@ -115,12 +115,12 @@ public sealed class SimulatedRegister
         ];
 
     /// <summary>Looks only among the people whom the simulation has loaded.</summary>
-    internal ImmutableArray<MemberRecord> WithNumber(string number, Instant now) =>
+    internal ImmutableArray<MemberRecord> FindByMemberNumber(string number, Instant now) =>
         [
             .. Persons
                 .Select(person => Member(person, now.Day, now))
                 .OfType<MemberRecord>()
-                .Where(member => Organisations.Matching.SameWords.Are(member.MemberNumber, number)),
+                .Where(member => Organisations.Matching.SameWords.AreEqual(member.MemberNumber, number)),
         ];
 
     internal bool IsTaken(RecordNumberFact number) =>
@@ -132,12 +132,12 @@ public sealed class SimulatedRegister
         );
 
     /// <summary>Adds a record about a person or an organisation.</summary>
-    public void Note(PersonId? person, OrganisationId? organisation, RegisterRecord record, long? replaces = null) =>
+    public void AddRecord(PersonId? person, OrganisationId? organisation, RegisterRecord record, long? replaces = null) =>
         records.Add((person, organisation, replaces, record with { Id = records.Count + 1 }));
 
     internal void Apply(PersonId person, MemberEffect effect, Instant at, string cause)
     {
-        foreach (var row in MemberHistory.Change(History(person), effect, at, cause))
+        foreach (var row in MemberHistory.BuildEffectRows(History(person), effect, at, cause))
             Add(row);
     }
 }

@@ -7,10 +7,10 @@ namespace Procedures.Steps;
 public sealed record ProcedureHead(string Id, string VersionId, int Version, string Prefix, string? Class)
 {
     /// <summary>Separates the id of a procedure from the id of the step that defines an inner procedure. No procedure id contains it.</summary>
-    public const char Within = '~';
+    public const char StepSeparator = '~';
 
-    public ProcedureHead Get(string step) =>
-        new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
+    public ProcedureHead ForStep(string step) =>
+        new($"{Id}{StepSeparator}{step}", $"{VersionId}{StepSeparator}{step}", Version, $"{Prefix}{StepSeparator}", Class);
 }
 
 /// <summary>The settings of the answer that a step asks for.</summary>
@@ -58,7 +58,7 @@ internal static class AnswerWorkflow
     /// <summary>
     /// The condition for members who were not briefed at the meeting. It uses the roll states that a meeting writes.
     /// </summary>
-    private const string IsAbsent =
+    private const string AbsentCondition =
         """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
 
     private const string DefaultAssignees = """
@@ -66,7 +66,7 @@ internal static class AnswerWorkflow
           { "role": "cell-secretary", "of": "cell", "when": { "field": "subject.person", "op": "is-empty" } }, { "role": "committee-secretary", "of": "cell", "when": { "field": "subject.person", "op": "is-empty" } } ]
         """;
 
-    private const string Roll = """
+    private const string RollField = """
         { "id": "roll", "type": "repeat", "vi": "Đồng chí chưa được nghe", "en": "Members not yet briefed",
           "help": { "vi": "Ghi cùng buổi họp thì danh sách vắng được lấy sang.", "en": "If recorded with a meeting, absentees are copied from its attendance list." },
           "fields": [ { "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" },
@@ -74,10 +74,10 @@ internal static class AnswerWorkflow
               { "id": "exempt", "vi": "Được miễn sinh hoạt", "en": "Exempt" }, { "id": "elsewhere", "vi": "Ở nơi khác", "en": "Elsewhere" }, { "id": "suspended", "vi": "Đình chỉ sinh hoạt", "en": "Suspended" } ], "example": { "value": "excused" } } ] }
         """;
 
-    public static Definition Read(AskedAnswer settings, ProcedureHead head) =>
-        WorkflowDocument.Parse(Json(settings, head).ToJsonString()).ToDefinition();
+    public static Definition Build(AskedAnswer settings, ProcedureHead head) =>
+        WorkflowDocument.Parse(BuildJson(settings, head).ToJsonString()).ToDefinition();
 
-    private static JsonObject Json(AskedAnswer settings, ProcedureHead head) =>
+    private static JsonObject BuildJson(AskedAnswer settings, ProcedureHead head) =>
         new()
         {
             ["id"] = head.VersionId,
@@ -90,7 +90,7 @@ internal static class AnswerWorkflow
                 ["id"] = "root",
                 ["type"] = "Elsa.Flowchart",
                 ["activities"] = Activities(settings),
-                ["connections"] = Lines(settings),
+                ["connections"] = Connections(settings),
             },
         };
 
@@ -109,7 +109,7 @@ internal static class AnswerWorkflow
             procedure["terms"] = Parse(
                 $$"""
                 { "{{Expected}}": { "sum": ["organisation.members", { "minus": { "count": "{{Answer}}.roll", "that": { "field": "state", "op": "is", "value": "exempt" } } }] },
-                  "left": { "first": [ { "when": { "field": "visits.{{Absentees}}", "op": "at-least", "value": 1 }, "is": { "count": "{{Absentees}}.members", "that": { "field": "how", "op": "is-empty" } } }, { "is": { "count": "{{Answer}}.roll", "that": {{IsAbsent}} } } ] },
+                  "left": { "first": [ { "when": { "field": "visits.{{Absentees}}", "op": "at-least", "value": 1 }, "is": { "count": "{{Absentees}}.members", "that": { "field": "how", "op": "is-empty" } } }, { "is": { "count": "{{Answer}}.roll", "that": {{AbsentCondition}} } } ] },
                   "{{Reached}}": { "first": [ { "when": { "field": "visits.{{Answer}}", "op": "at-least", "value": 1 }, "is": { "sum": ["terms.{{Expected}}", { "minus": "terms.left" }] } }, { "is": { "value": 0 } } ] } }
                 """
             );
@@ -124,7 +124,7 @@ internal static class AnswerWorkflow
                     ["consequence"] = Parse(
                         """{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The previous answer is kept in the history." }"""
                     ),
-                    ["who"] = Who(settings),
+                    ["who"] = RespondentsOf(settings),
                     ["after"] = Answer,
                     ["before"] = null,
                     ["goTo"] = Answer,
@@ -133,7 +133,7 @@ internal static class AnswerWorkflow
         return procedure;
     }
 
-    internal static JsonNode Who(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
+    internal static JsonNode RespondentsOf(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
 
     private static JsonArray Activities(AskedAnswer settings)
     {
@@ -184,7 +184,7 @@ internal static class AnswerWorkflow
                 (
                     "cases",
                     new JsonArray([
-                        .. Ids(settings)
+                        .. AnswerIds(settings)
                             .Select(id =>
                                 Parse(
                                     $$"""{ "label": "{{id}}", "condition": { "type": "Condition", "value": { "field": "{{Answer}}.outcome", "op": "is", "value": "{{id}}" } } }"""
@@ -218,14 +218,14 @@ internal static class AnswerWorkflow
                     """{ "id": "toldOn", "type": "date", "vi": "Ngày phổ biến", "en": "Briefed on", "required": true, "prefill": "today" }"""
                 )
             );
-            fields.Add(Parse(Roll));
+            fields.Add(Parse(RollField));
         }
         var step = Node(
             Answer,
             "Procedures.Task",
             settings.Name,
             1,
-            ("who", Who(settings)),
+            ("who", RespondentsOf(settings)),
             ("fields", fields),
             (
                 "outcomes",
@@ -249,7 +249,7 @@ internal static class AnswerWorkflow
         // whoever agrees with changes must say which changes
         if (
             settings.Receipts is null
-            && Ids(settings).Contains(Consultation.Changes)
+            && AnswerIds(settings).Contains(Consultation.Changes)
             && fields
                 .OfType<JsonObject>()
                 .FirstOrDefault(field =>
@@ -270,7 +270,7 @@ internal static class AnswerWorkflow
             "Procedures.Task",
             new("Phổ biến cho đồng chí vắng", "Brief absent members"),
             3,
-            ("who", Who(settings)),
+            ("who", RespondentsOf(settings)),
             (
                 "fields",
                 new JsonArray(
@@ -281,7 +281,7 @@ internal static class AnswerWorkflow
                         ["vi"] = "Đồng chí chưa được nghe",
                         ["en"] = "Members not yet briefed",
                         ["required"] = true,
-                        ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{IsAbsent}} }"""),
+                        ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{AbsentCondition}} }"""),
                         ["fields"] = new JsonArray(
                             Parse(
                                 """{ "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" }"""
@@ -321,26 +321,26 @@ internal static class AnswerWorkflow
             ["ladder"] = settings.Ladder,
         };
 
-    private static JsonArray Lines(AskedAnswer settings) =>
+    private static JsonArray Connections(AskedAnswer settings) =>
         settings.Receipts is not null
             ?
             [
-                Line("start", "Done", Answer),
-                Line(Answer, Informed, AnyLeft),
-                Line(AnyLeft, "True", Absentees),
-                Line(AnyLeft, "False", Reached),
-                Line(Absentees, "done", Reached),
+                Connection("start", "Done", Answer),
+                Connection(Answer, Informed, AnyLeft),
+                Connection(AnyLeft, "True", Absentees),
+                Connection(AnyLeft, "False", Reached),
+                Connection(Absentees, "done", Reached),
             ]
             :
             [
-                Line("start", "Done", Answer),
-                .. Ids(settings).Select(id => (JsonNode)Line(Answer, id, WaitNode)),
-                Line(WaitNode, "due", SwitchNode),
-                .. Ids(settings).Select(id => (JsonNode)Line(SwitchNode, id, $"is-{id}")),
-                Line(SwitchNode, "Default", Silent),
+                Connection("start", "Done", Answer),
+                .. AnswerIds(settings).Select(id => (JsonNode)Connection(Answer, id, WaitNode)),
+                Connection(WaitNode, "due", SwitchNode),
+                .. AnswerIds(settings).Select(id => (JsonNode)Connection(SwitchNode, id, $"is-{id}")),
+                Connection(SwitchNode, "Default", Silent),
             ];
 
-    private static IEnumerable<string> Ids(AskedAnswer settings) => settings.Answers.OfType<JsonObject>().Select(Id);
+    private static IEnumerable<string> AnswerIds(AskedAnswer settings) => settings.Answers.OfType<JsonObject>().Select(Id);
 
     private static string Id(JsonObject item) => Text(item, "id") ?? "";
 
@@ -349,7 +349,7 @@ internal static class AnswerWorkflow
 
     private static JsonNode Parse(string json) => JsonNode.Parse(json)!;
 
-    private static JsonObject Line(string from, string port, string to) =>
+    private static JsonObject Connection(string from, string port, string to) =>
         new()
         {
             ["source"] = new JsonObject { ["activity"] = from, ["port"] = port },

@@ -19,7 +19,7 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     public bool Competent { get; init; }
 
-    internal override ImmutableArray<Field> OwnFields => Document.Fields;
+    internal override ImmutableArray<Field> KindFields => Document.Fields;
     public override IssuedDocument? Issues => Document;
     public override bool StandsAlone => true;
     public override Text? Act => new("Ban hành văn bản", "Issue the paper");
@@ -41,7 +41,7 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     internal override JsonElement Fill(StepContext context) =>
-        context.Chosen?.Id == Issued ? Document.Numbered(context) : context.Typed;
+        context.Chosen?.Id == Issued ? Document.FillNumbers(context) : context.Typed;
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
@@ -116,7 +116,7 @@ internal static class DocumentKind
     {
         var source = activity["document"].Input;
         if (!source.IsObject)
-            source.Error("Thiếu văn bản sẽ ban hành.", "Choose the paper to issue.");
+            source.ReportError("Thiếu văn bản sẽ ban hành.", "Choose the paper to issue.");
         // a paper that the office has defined itself has no form number
         var formNumber = source["code"].Text is { Length: > 0 } given ? given : null;
         var document = new IssuedDocument(
@@ -136,7 +136,7 @@ internal static class DocumentKind
             Wording = PaperWording.Read(source["wording"]),
             Html = source["html"].Text,
         };
-        return StepReader.Human(
+        return StepReader.ReadHumanStep(
             activity,
             new DocumentStep(id, label)
             {

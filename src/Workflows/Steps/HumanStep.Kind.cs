@@ -11,14 +11,14 @@ public abstract partial record HumanStep
     /// Fields that the kind itself adds to the form, in front of the configured ones; a configured field of the same id adds its
     /// properties.
     /// </summary>
-    internal virtual ImmutableArray<Field> OwnFields =>
-        [.. OwnParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
+    internal virtual ImmutableArray<Field> KindFields =>
+        [.. KindParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
 
     /// <summary>The kind's own fields, public so that the designer can show their names.</summary>
-    public ImmutableArray<Field> BuiltInFields => OwnFields;
+    public ImmutableArray<Field> BuiltInFields => KindFields;
 
     /// <summary>The parts of the kind in their usual order, each with the kind's own fields. Empty: the step has no parts.</summary>
-    internal virtual ImmutableArray<Part> OwnParts => [];
+    internal virtual ImmutableArray<Part> KindParts => [];
 
     /// <summary>Returns the part that is due first when the case reaches the step.</summary>
     internal virtual Part? FirstPart(StepContext context) => Parts.FirstOrDefault();
@@ -74,13 +74,13 @@ public abstract partial record HumanStep
         context.Chosen is { } chosen ? new Settled(chosen.Id) : null;
 
     /// <summary>Returns what is stored of a valid form with this result.</summary>
-    internal virtual JsonElement Recorded(JsonElement data, Settled settled) => data;
+    internal virtual JsonElement DataToStore(JsonElement data, Settled settled) => data;
 
     /// <summary>
     /// Whether <see cref="Settle"/> can be called while this field is wrong. A result that a second person confirms is a count. It depends
     /// neither on who had which duty nor on free text.
     /// </summary>
-    internal bool SettlesWithout(string field) =>
+    internal bool CanSettleWithout(string field) =>
         IsConfirmed
         && !IsMeeting
         && (
@@ -211,7 +211,7 @@ public abstract partial record HumanStep
     internal virtual Settled? End(StepContext context, Campaigns.CampaignCounts counts) => null;
 
     /// <summary>Returns an extension for the opened cases, instead of ending as incomplete; null: there is no extension.</summary>
-    internal virtual MilestoneMoved? Extended(StepContext context, Campaigns.CampaignCounts counts) => null;
+    internal virtual MilestoneMoved? TryExtend(StepContext context, Campaigns.CampaignCounts counts) => null;
 
     /// <summary>The paper that is issued here with a number.</summary>
     public virtual IssuedDocument? Issues => null;
@@ -313,24 +313,24 @@ public abstract partial record HumanStep
 
         ImmutableArray<string> Search(bool passesJoins)
         {
-            var before = ImmutableArray.CreateBuilder<string>();
+            var targets = ImmutableArray.CreateBuilder<string>();
             var seen = new HashSet<string> { Id };
-            var from = new Queue<(string Node, int Joins)>([(Id, 0)]);
-            while (from.TryDequeue(out var at))
-                foreach (var line in lines.Where(line => line.To == at.Node && line.Port != Overdue))
+            var queue = new Queue<(string Node, int Joins)>([(Id, 0)]);
+            while (queue.TryDequeue(out var current))
+                foreach (var line in lines.Where(line => line.To == current.Node && line.Port != Overdue))
                 {
                     if (!seen.Add(line.From))
                         continue;
                     var node = nodes[line.From];
-                    var isTarget = node is HumanStep && at.Joins == 0;
+                    var isTarget = node is HumanStep && current.Joins == 0;
                     if (isTarget)
-                        before.Add(node.Id);
+                        targets.Add(node.Id);
                     // the case may have skipped a step that has a condition
                     var endsHere = isTarget ? node.OnlyWhen is null : node is FlowJoin && !passesJoins;
                     if (!endsHere)
-                        from.Enqueue((node.Id, JoinsBefore(node, at.Joins)));
+                        queue.Enqueue((node.Id, JoinsBefore(node, current.Joins)));
                 }
-            return before.ToImmutable();
+            return targets.ToImmutable();
         }
 
         static int JoinsBefore(Node node, int open) =>
@@ -343,7 +343,7 @@ public abstract partial record HumanStep
     }
 
     /// <summary>Returns the step as part of its procedure. A kind that defines a small inner procedure adds it here.</summary>
-    internal virtual HumanStep Within(ProcedureHead procedure) => this;
+    internal virtual HumanStep InProcedure(ProcedureHead procedure) => this;
 
     /// <summary>
     /// Returns the part with this id, or the first part if the id is null or not in the workflow. Null: the step has no parts.

@@ -72,21 +72,21 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// Returns what people without access see instead of a restricted outcome. That is the open outcome whose label equals the
     /// neutral words, so that nobody can tell the two apart. If there is no such outcome, they see only the neutral words.
     /// </summary>
-    public Outcome InPlaceOf(Outcome secret)
+    public Outcome PublicOutcomeFor(Outcome secret)
     {
         var words = secret.Neutral ?? new Text("Chuyển bước tiếp theo", "Forwarded");
         return Outcomes.FirstOrDefault(other => !other.Class.IsNeedToKnow() && other.Label.Vi == words.Vi)
-            ?? new Outcome(Steps.Outcome.Veiled, words);
+            ?? new Outcome(Steps.Outcome.RedactedId, words);
     }
 
     /// <summary>Returns the id of an outcome or port as people without access see it.</summary>
     public string RedactOutcome(string outcome) =>
-        Outcome(outcome) is { } found && found.Class.IsNeedToKnow() ? InPlaceOf(found).Id : outcome;
+        Outcome(outcome) is { } found && found.Class.IsNeedToKnow() ? PublicOutcomeFor(found).Id : outcome;
 
     /// <summary>
     /// Returns the only outcome for which the form asks for a field; null when the field is asked for always, or for several outcomes.
     /// </summary>
-    public string? OnlyWith(Field field) =>
+    public string? OnlyOutcomeAskingFor(Field field) =>
         field is { Required: false }
         && OutcomeConditionOf(field) is { } condition
         && Outcomes.Where(outcome => condition.Holds(new FormValues(this, outcome.Id, null!))).ToArray() is [var only]
@@ -96,24 +96,24 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// <summary>Returns the part of a field's conditions that reads only the outcome.</summary>
     private Condition? OutcomeConditionOf(Field field)
     {
-        if ((field.RequiredWhen ?? field.ShownWhen) is { } whole && IsOfOutcome(whole))
+        if ((field.RequiredWhen ?? field.ShownWhen) is { } whole && ReadsOnlyOutcome(whole))
             return whole;
         // a computed outcome has no button beside which the field could stand
         if (field.ShownWhen is not { } shown || Outcomes.Any(outcome => outcome.Computed))
             return null;
-        return (shown is All all ? all.Conditions : [shown]).FirstOrDefault(IsOfOutcome);
+        return (shown is All all ? all.Conditions : [shown]).FirstOrDefault(ReadsOnlyOutcome);
     }
 
     /// <summary>Whether the field is required whenever its only outcome shows it.</summary>
     public static bool IsRequiredWithOutcome(Field field) =>
         field.RequiredWhen is { } required
-        && (IsOfOutcome(required) || field.ShownWhen is not { } shown || !IsOfOutcome(shown));
+        && (ReadsOnlyOutcome(required) || field.ShownWhen is not { } shown || !ReadsOnlyOutcome(shown));
 
     /// <summary>
     /// Checks whether a condition reads only the chosen outcome. Such a condition needs no case, and means nothing until an outcome is
     /// chosen.
     /// </summary>
-    internal static bool IsOfOutcome(Condition condition) =>
+    internal static bool ReadsOnlyOutcome(Condition condition) =>
         condition.References.All(reference => reference is { Name: "outcome", IsRule: false });
 
     public Field? Field(string id) => Fields.FirstOrDefault(field => field.Id == id);
@@ -137,7 +137,7 @@ public sealed record OutcomeCheck(
     /// The condition as the engine applies it. If the limit for the field is empty, the check passes. Otherwise no
     /// entry could pass it.
     /// </summary>
-    internal Condition Applied => Limit is null ? That : new Any([That, new Compare(Limit, Operator.IsEmpty, null)]);
+    internal Condition EffectiveCondition => Limit is null ? That : new Any([That, new Compare(Limit, Operator.IsEmpty, null)]);
 
     private Term? Limit =>
         That is Compare { Field: PathTerm limited } compare

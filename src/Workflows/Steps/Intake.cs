@@ -17,7 +17,7 @@ internal static class IntakeKind
             "Mở hồ sơ: biểu mẫu đầu tiên, người hoặc tổ chức được xét, danh mục giấy tờ.",
             "Opens the case with its first form, subject and dossier checklist."
         ),
-        (activity, id, label) => StepReader.Human(activity, new Intake(id, label), Kind!)
+        (activity, id, label) => StepReader.ReadHumanStep(activity, new Intake(id, label), Kind!)
     )
     {
         Icon = "inbox",

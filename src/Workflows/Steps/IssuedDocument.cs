@@ -96,7 +96,7 @@ public sealed record IssuedDocument(
     /// Returns the next number of the book. Earlier releases kept every issuer's numbers under the configured series, so the numbers go on
     /// from the last one there.
     /// </summary>
-    private int NextIn(StepContext context, PaperBook book, DateOnly on)
+    private int NextSerialIn(StepContext context, PaperBook book, DateOnly on)
     {
         var next = context.Facts.NextPaperNumber(book);
         var formerSeries = PaperIdentity.SeriesOfBody(Series, BodyIn(context, book.Issuer));
@@ -112,47 +112,47 @@ public sealed record IssuedDocument(
     internal string NextNumber(StepContext context, DateOnly on)
     {
         var book = BookOf(context, on);
-        var own = Rows is null && !List ? VoidedIn(context, book).LastOrDefault() : null;
-        return own?.Number ?? FreeNumber(context, book, on);
+        var voidedPaper = Rows is null && !List ? VoidedIn(context, book).LastOrDefault() : null;
+        return voidedPaper?.Number ?? FreeNumber(context, book, on);
     }
 
     /// <summary>The next number of a book as it is written: 05-QĐ/ĐU.</summary>
     private string FreeNumber(StepContext context, PaperBook book, DateOnly on) =>
-        PaperNumbers.Written(NextIn(context, book, on), book.Series);
+        PaperNumbers.Format(NextSerialIn(context, book, on), book.Series);
 
     /// <summary>
     /// Fills each empty number with the next one of its book, so that two papers of one form, or of two officers, never get the same
     /// number.
     /// </summary>
-    internal JsonElement Numbered(StepContext context)
+    internal JsonElement FillNumbers(StepContext context)
     {
         var data = context.Typed;
         if (NumberField is not { } field || data.ValueKind != JsonValueKind.Object)
             return data;
         if (context.Given is { } fromOutside)
-            return With(data, field, JsonValue.Create(fromOutside.Format(BookOf(context, context.On))));
+            return WithField(data, field, JsonValue.Create(fromOutside.Format(BookOf(context, context.On))));
         if (Rows is not { } rows)
-            return HasNumber(data) ? data : With(data, field, JsonValue.Create(NextNumber(context, context.On)));
+            return HasNumber(data) ? data : WithField(data, field, JsonValue.Create(NextNumber(context, context.On)));
         if (
             !data.TryGetProperty(rows, out var list)
             || list.ValueKind != JsonValueKind.Array
             || list.EnumerateArray().All(HasNumber)
         )
             return data;
-        var last = new Dictionary<PaperBook, int>();
+        var lastSerialByBook = new Dictionary<PaperBook, int>();
         var numbered = new JsonArray();
         foreach (var row in list.EnumerateArray())
         {
             var day = DateOf(row) ?? context.On;
             var book = BookOf(context, day);
-            var before = last.TryGetValue(book, out var given) ? given : NextIn(context, book, day) - 1;
+            var before = lastSerialByBook.TryGetValue(book, out var given) ? given : NextSerialIn(context, book, day) - 1;
             var paper = HasNumber(row)
                 ? row
-                : With(row, field, JsonValue.Create(PaperNumbers.Written(before + 1, book.Series)));
-            last[book] = Math.Max(before, Value.TextAt(paper, field) is { } number ? PaperNumbers.SerialOf(number) : 0);
+                : WithField(row, field, JsonValue.Create(PaperNumbers.Format(before + 1, book.Series)));
+            lastSerialByBook[book] = Math.Max(before, Value.TextAt(paper, field) is { } number ? PaperNumbers.SerialOf(number) : 0);
             numbered.Add(JsonNode.Parse(paper.GetRawText()));
         }
-        return With(data, rows, numbered);
+        return WithField(data, rows, numbered);
 
         // a value that is not text is left to the form's own checks
         bool HasNumber(JsonElement paper) =>
@@ -163,7 +163,7 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>Returns the dated papers of a form that have no number, each with the path of its number.</summary>
-    internal IEnumerable<(string Path, DateOnly Date)> Unnumbered(JsonElement form)
+    internal IEnumerable<(string Path, DateOnly Date)> ListUnnumbered(JsonElement form)
     {
         if (NumberField is not { } number || DateField is not { } date)
             return [];
@@ -212,9 +212,9 @@ public sealed record IssuedDocument(
                     )
                 );
             else if (
-                context.Given?.ErrorIn(book, context.Facts) is { } error
+                context.Given?.FindErrorIn(book, context.Facts) is { } error
                 && !IsSamePaper(context, book, number, date ?? context.On)
-                && OwnPaper(context, book, number) is null
+                && FindReenteredPaper(context, book, number) is null
             )
                 errors.Add(path, error);
             else if (
@@ -234,7 +234,7 @@ public sealed record IssuedDocument(
             else if (
                 HasStatus(context, book, number, NumberStanding.Taken)
                 && !IsSamePaper(context, book, number, date ?? context.On)
-                && OwnPaper(context, book, number) is null
+                && FindReenteredPaper(context, book, number) is null
             )
                 errors.Add(path, WhyTaken(context, book, number, date ?? context.On));
         }
@@ -242,7 +242,7 @@ public sealed record IssuedDocument(
 
     private Text WhyTaken(StepContext context, PaperBook book, string number, DateOnly on)
     {
-        if (List && VoidedWith(context, book, number) is { } list)
+        if (List && FindVoidedByNumber(context, book, number) is { } list)
             return new(
                 $"Văn bản số {number} ghi ngày {list.Date.Print()} và dùng chung cho nhiều hồ sơ. Đề nghị giữ ngày ấy; "
                     + "nếu ngày sai thì sửa bằng văn bản đính chính.",
@@ -257,7 +257,7 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>Warns of a paper that is dated before one with a lower number. An office may have a reason, so it is not refused.</summary>
-    internal IEnumerable<Text> OutOfOrder(StepContext context)
+    internal IEnumerable<Text> ListDateOrderWarnings(StepContext context)
     {
         // no book has a paper that is dated after today
         var hasPastDay = Rows is not null || context.On < context.Today;
@@ -265,7 +265,7 @@ public sealed record IssuedDocument(
             yield break;
         var papers = NumberField is null
             ? [("", NextNumber(context, context.On), null)]
-            : PapersIn(context, Numbered(context));
+            : PapersIn(context, FillNumbers(context));
         foreach (var (_, number, date) in papers)
         {
             var day = date ?? context.On;
@@ -298,7 +298,7 @@ public sealed record IssuedDocument(
             Held =
                 (NumberField is not null || context.Given is not null)
                 && HasStatus(context, book, number, NumberStanding.Held),
-            Replaces = OwnPaper(context, book, number) ?? (wasMistyped ? LapsedPaper(context, book) : null),
+            Replaces = FindReenteredPaper(context, book, number) ?? (wasMistyped ? LapsedPaper(context, book) : null),
         };
     }
 
@@ -313,7 +313,7 @@ public sealed record IssuedDocument(
     /// Returns the step's void paper that has this number and is now entered again; null if there is none. Another system
     /// never gives a number twice, so there it does not matter why the paper lapsed.
     /// </summary>
-    private IssuedPaper? OwnPaper(StepContext context, PaperBook book, string number)
+    private IssuedPaper? FindReenteredPaper(StepContext context, PaperBook book, string number)
     {
         if (
             context.Given is not null
@@ -322,10 +322,10 @@ public sealed record IssuedDocument(
             && BookOf(context, lapsed.Date) == book
         )
             return lapsed;
-        return List ? null : VoidedWith(context, book, number);
+        return List ? null : FindVoidedByNumber(context, book, number);
     }
 
-    private IssuedPaper? VoidedWith(StepContext context, PaperBook book, string number) =>
+    private IssuedPaper? FindVoidedByNumber(StepContext context, PaperBook book, string number) =>
         VoidedIn(context, book).LastOrDefault(paper => PaperNumbers.AreSame(paper.Number, number, book.Series));
 
     /// <summary>Returns the step's papers in a book that a reopening has voided.</summary>
@@ -352,7 +352,7 @@ public sealed record IssuedDocument(
 
     /// <summary>Whether another case of the list has issued this very paper already.</summary>
     private bool IsSamePaper(StepContext context, PaperBook book, string number, DateOnly on) =>
-        List && context.Facts.IsPaper(new(book, number, Code, on));
+        List && context.Facts.IsSamePaper(new(book, number, Code, on));
 
     /// <summary>The papers a form stands for: one, or one for each row.</summary>
     private IEnumerable<(string Path, string Number, DateOnly? Date)> PapersIn(StepContext context, JsonElement data)
@@ -381,7 +381,7 @@ public sealed record IssuedDocument(
     private DateOnly? DateOf(JsonElement row) =>
         DateField is { } date && row.Property(date) is { } day ? Value.From(day).Day : null;
 
-    private static JsonElement With(JsonElement data, string field, JsonNode? value)
+    private static JsonElement WithField(JsonElement data, string field, JsonNode? value)
     {
         var copy = new JsonObject();
         foreach (var property in data.EnumerateObject())

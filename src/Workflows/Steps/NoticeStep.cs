@@ -20,10 +20,10 @@ public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, T
     public override IEnumerable<Use> Uses =>
         [
             .. Use.Value("each", Each),
-            .. Use.Mail("to", To, "mail", Subject, Body).Select(use => Each is null ? use : OfRow(use, Each)),
+            .. Use.Mail("to", To, "mail", Subject, Body).Select(use => Each is null ? use : ForEachRow(use, Each)),
         ];
 
-    private static Use OfRow(Use use, string rows) =>
+    private static Use ForEachRow(Use use, string rows) =>
         use is PostsUse posts ? posts with { Each = rows } : Use.InRows(use, rows);
 
     public override IEnumerable<(string Path, Text? Words)> Texts => [("mail.subject", Subject), ("mail.text", Body)];
@@ -48,9 +48,9 @@ internal static class NoticeKind
             new NoticeStep(
                 id,
                 label,
-                StepReader.Who(activity["to"].Input),
-                activity["mail"].Input["subject"].Words(),
-                activity["mail"].Input["text"].Words()
+                StepReader.ReadWhoList(activity["to"].Input),
+                activity["mail"].Input["subject"].ReadLocalizedText(),
+                activity["mail"].Input["text"].ReadLocalizedText()
             )
             {
                 Each = activity["each"].Input.Text,

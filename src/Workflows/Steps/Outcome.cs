@@ -8,7 +8,7 @@ public sealed record Outcome(string Id, Text Label)
     /// <summary>
     /// The id that people without access see instead of a restricted outcome, with the neutral label. No workflow can use this id.
     /// </summary>
-    public const string Veiled = "~";
+    public const string RedactedId = "~";
 
     /// <summary>Too few came, so the body decided nothing. Every kind in which a body meets has this outcome.</summary>
     public const string NoMeeting = "no-meeting";

@@ -24,7 +24,7 @@ internal static class RegisterChangeKind
         "Procedures.RegisterChange",
         new("Cập nhật danh sách", "Register change"),
         new("Thay đổi danh sách đảng viên kể từ một ngày.", "Changes the register as of a date."),
-        (activity, id, label) => new RegisterChange(id, label, StepReader.Effects(activity["effects"].Input))
+        (activity, id, label) => new RegisterChange(id, label, StepReader.ReadEffects(activity["effects"].Input))
     )
     {
         Icon = "database",

@@ -28,8 +28,8 @@ public sealed record Settled(string? Outcome, Text? Words = null)
     public ImmutableArray<CaseEvent> Brings { get; init; } = [];
 
     /// <summary>A part is finished, another one follows.</summary>
-    public static Settled Then(string part, Text? words = null) => new(null, words) { Next = part };
+    public static Settled ContinueWithPart(string part, Text? words = null) => new(null, words) { Next = part };
 
     /// <summary>A record as it is stored.</summary>
-    public static JsonElement Recorded<T>(T record) => JsonSerializer.SerializeToElement(record, CaseJson.Options);
+    public static JsonElement SerializeRecord<T>(T record) => JsonSerializer.SerializeToElement(record, CaseJson.Options);
 }

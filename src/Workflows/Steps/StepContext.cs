@@ -132,9 +132,9 @@ internal sealed record StepContext
     public VoteBase Base(VotingBody body, Attendance attendance) => run.Bodies.BaseOf(body, On, attendance);
 
     /// <summary>Returns who counts when the body votes, by the base that a threshold names.</summary>
-    /// <param name="everybody">one ballot lists everybody, so the case's subject also counts for their own row</param>
-    public VoteBase Base(VotingBody body, Attendance attendance, string by, bool everybody) =>
-        run.Bodies.BaseOf(body, On, attendance, by, everybody);
+    /// <param name="listsEverybody">one ballot lists everybody, so the case's subject also counts for their own row</param>
+    public VoteBase Base(VotingBody body, Attendance attendance, string baseRuleId, bool listsEverybody) =>
+        run.Bodies.BaseOf(body, On, attendance, baseRuleId, listsEverybody);
 
     /// <summary>Whether something confidential keeps a person from standing on that day.</summary>
     public bool IsBarredFromStanding(PersonId person, DateOnly day) => run.Bars.IsBarred(Purpose.Election, person, day);
@@ -149,7 +149,7 @@ internal sealed record StepContext
     /// </summary>
     public Func<string, Power?> PowersOf(VotingBody body)
     {
-        if (!IsInTable)
+        if (!IsInCompetenceTable)
             return _ => Power.Decide;
         var table = Competence;
         var seat = Seat(body);
@@ -163,21 +163,21 @@ internal sealed record StepContext
     }
 
     /// <summary>The case's last ballot, if it determines who acts now; else null.</summary>
-    public LastBallot? LastVoted => IsInTable && Competence.IsByGrade ? run.Competence.LastVoted : null;
+    public LastBallot? LastVoted => IsInCompetenceTable && Competence.IsByGrade ? run.Competence.LastVoted : null;
 
     /// <summary>
     /// The organisation where the matter is decided. A matter that is not in the competence table is decided where the step is done: by the
     /// body that meets there, or else by the organisation that has the work.
     /// </summary>
     public OrganisationId? DecidedAt =>
-        IsInTable
+        IsInCompetenceTable
             ? Place(Places.Decider)
             : Step.Seat(this)?.Organisation
                 ?? Item?.Assignees.Select(assignee => (OrganisationId?)assignee.Organisation).FirstOrDefault()
                 ?? Case.Organisation;
 
     /// <summary>Whether the competence table has the matter on any date.</summary>
-    private bool IsInTable => run.Facts.Competence.Knows(run.Definition.Matter);
+    private bool IsInCompetenceTable => run.Facts.Competence.HasDeciderFor(run.Definition.Matter);
 
     /// <summary>
     /// Returns the threshold that a vote of the body must reach. It comes from the rule, or from the competence table

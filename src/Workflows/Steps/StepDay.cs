@@ -18,11 +18,11 @@ public static class StepDay
     {
         var fields = step.Parts.Select(part => part.EventDate).Append(step.EventDate ?? FieldId).OfType<string>();
         return fields.Select(field => Value.GetValue(form, field).Day).LastOrDefault(day => day is not null)
-            ?? OfLastPaper(form, step);
+            ?? DateOfLastPaper(form, step);
     }
 
     /// <summary>A step that issues a paper for each row of its form was done with the last of them.</summary>
-    internal static DateOnly? OfLastPaper(JsonElement form, HumanStep step) =>
+    internal static DateOnly? DateOfLastPaper(JsonElement form, HumanStep step) =>
         step.Issues is { Rows: { } rows, DateField: { } field }
             ? Value.GetValue(form, rows).Items.OfType<ObjectValue>().Max(row => Value.GetValue(row.Json, field).Day)
             : null;

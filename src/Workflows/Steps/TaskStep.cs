@@ -16,7 +16,7 @@ internal static class TaskKind
             "Một người làm một việc và điền biểu mẫu; kết quả do người vẽ đặt.",
             "The assignee carries out a task and fills in a form. You define the outcomes."
         ),
-        (activity, id, label) => StepReader.Human(activity, new TaskStep(id, label), Kind!)
+        (activity, id, label) => StepReader.ReadHumanStep(activity, new TaskStep(id, label), Kind!)
     )
     {
         Icon = "clipboard-pen",

@@ -79,10 +79,10 @@ public abstract record Use(string Path)
 
     /// <summary>With <c>each</c>, the terms and the condition look up their paths in the row first.</summary>
     internal static Use InRows(Use use, string? rows) =>
-        rows is not null && use is ReferenceUse context
-            ? context with
+        rows is not null && use is ReferenceUse referenceUse
+            ? referenceUse with
             {
-                References = [.. context.References.Select(reference => reference.Inside(rows))],
+                References = [.. referenceUse.References.Select(reference => reference.Inside(rows))],
             }
             : use;
 
@@ -107,12 +107,12 @@ public abstract record Use(string Path)
         ];
 
     /// <summary>A path of the case: "personnel.nominees".</summary>
-    public static ImmutableArray<Use> Value(string path, string? of) =>
-        string.IsNullOrEmpty(of) ? [] : [new ReferenceUse(path, [Reference.Path(of)], [])];
+    public static ImmutableArray<Use> Value(string path, string? valuePath) =>
+        string.IsNullOrEmpty(valuePath) ? [] : [new ReferenceUse(path, [Reference.Path(valuePath)], [])];
 
     /// <summary>A path that holds somebody of the register: a field for a member, or the subject.</summary>
-    public static ImmutableArray<Use> Member(string path, string? of) =>
-        string.IsNullOrEmpty(of) ? [] : [.. Value(path, of), new MemberUse(path, of)];
+    public static ImmutableArray<Use> Member(string path, string? valuePath) =>
+        string.IsNullOrEmpty(valuePath) ? [] : [.. Value(path, valuePath), new MemberUse(path, valuePath)];
 
     /// <summary>Another step, optionally restricted to certain kinds.</summary>
     /// <param name="kinds">as in <see cref="Node.Kind"/>; none: any</param>
@@ -129,7 +129,7 @@ public abstract record Use(string Path)
 
     /// <summary>A kind of post, or of body.</summary>
     /// <param name="votes">the body must be one that can vote; not every body can</param>
-    public static ImmutableArray<Use> Known(
+    public static ImmutableArray<Use> PostOrBodyKind(
         string path,
         string? role = null,
         string? body = null,
@@ -142,7 +142,7 @@ public abstract record Use(string Path)
     /// </summary>
     public static ImmutableArray<Use> Body(string path, VotingBody body) =>
         [
-            .. Known(path, body: body.CompetentAs is null ? body.Kind : null, votes: true),
+            .. PostOrBodyKind(path, body: body.CompetentAs is null ? body.Kind : null, votes: true),
             new BodyUse(path, body),
             .. Place($"{path}.of", body.Of),
             .. Matter(path, body.CompetentAs is not null),

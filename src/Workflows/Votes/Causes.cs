@@ -12,7 +12,7 @@ internal static class Causes
         NotElected = "not-elected",
         HoldsPost = "holds-post";
 
-    private static readonly FrozenDictionary<string, Text> Words = new Dictionary<string, Text>
+    private static readonly FrozenDictionary<string, Text> TextByCause = new Dictionary<string, Text>
     {
         [Probationary] = new("đảng viên dự bị", "probationary"),
         [NotRecognisedYet] = new(
@@ -49,7 +49,7 @@ internal static class Causes
             string.Join(
                 "; ",
                 causes.Select(cause =>
-                    string.Format(CultureInfo.InvariantCulture, language(Words[cause]), on, organisation)
+                    string.Format(CultureInfo.InvariantCulture, language(TextByCause[cause]), on, organisation)
                 )
             );
     }

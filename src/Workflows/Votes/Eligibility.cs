@@ -51,7 +51,7 @@ public static class Eligibility
         purpose switch
         {
             // the accused keep their rights until the conclusion (22-QĐ/TW, art. 20.5), so a review bars no election
-            Purpose.Election => IsSuspended(purpose, person) || IsRemoved(on, person),
+            Purpose.Election => IsSuspended(purpose, person) || WasRecentlyRemoved(on, person),
             Purpose.Seat or Purpose.Post => IsBarred(Purpose.Election, on, person) || person.IsUnderReview(),
             Purpose.Promotion => IsBarred(Purpose.Post, on, person)
                 || on <= Sanctions.NoPromotionUntil(person.Sanctions(), person.Months),
@@ -61,7 +61,7 @@ public static class Eligibility
         };
 
     /// <summary>Checks whether the person was removed from office too recently to get another.</summary>
-    internal static bool IsRemoved(DateOnly on, BarFacts person) =>
+    internal static bool WasRecentlyRemoved(DateOnly on, BarFacts person) =>
         on <= Sanctions.NoPostUntil(person.Sanctions(), person.Months);
 
     private static bool IsSuspended(Purpose purpose, BarFacts person) =>
@@ -87,7 +87,7 @@ public static class Eligibility
     }
 
     /// <summary>Checks what a roll can tell: the membership and a suspension.</summary>
-    internal static bool IsFitOnRoll(Purpose purpose, RollMember? member, DateOnly on) =>
+    internal static bool IsEligibleByRoll(Purpose purpose, RollMember? member, DateOnly on) =>
         member is not null && CauseAgainst(purpose, member, on) is null && !IsSuspended(purpose, member);
 
     private static bool HasRightToVote(RollMember member, DateOnly on) => member.VotingFrom <= on;

@@ -81,18 +81,18 @@ public static class MeetingCounting
     }
 
     /// <summary>Makes the meeting invalid when enough people came, but from too few of the organisations that must be represented.</summary>
-    /// <param name="there">the number of organisations from which somebody came</param>
-    public static MeetingCount Represented(MeetingCount count, int there, int all, Threshold share)
+    /// <param name="representedCount">the number of organisations from which somebody came</param>
+    public static MeetingCount CheckRepresentation(MeetingCount count, int representedCount, int organisationCount, Threshold share)
     {
-        var needed = all == 0 ? 0 : share.VotesNeeded(all);
-        return !count.IsValid || there >= needed
+        var needed = organisationCount == 0 ? 0 : share.VotesNeeded(organisationCount);
+        return !count.IsValid || representedCount >= needed
             ? count
             : count with
             {
                 IsValid = false,
                 Words = Sentence(
-                    $"Cần có người dự của {needed}/{all} tổ chức trực thuộc; mới có {there}, thiếu {needed - there}: không đủ điều kiện họp.",
-                    $"No quorum: {there} of {all} organisations represented, {needed} needed ({needed - there} short)."
+                    $"Cần có người dự của {needed}/{organisationCount} tổ chức trực thuộc; mới có {representedCount}, thiếu {needed - representedCount}: không đủ điều kiện họp.",
+                    $"No quorum: {representedCount} of {organisationCount} organisations represented, {needed} needed ({needed - representedCount} short)."
                 ),
             };
     }

@@ -69,7 +69,7 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
 
     /// <summary>Sets how many meetings in a row each member has missed. The count of a member who was not expected stays the same.</summary>
     /// <param name="before">the counts after the previous meeting; a member who is not listed had missed none</param>
-    public MeetingRoll After(IReadOnlyDictionary<PersonId, int> before) =>
+    public MeetingRoll WithMissedCounts(IReadOnlyDictionary<PersonId, int> before) =>
         new([
             .. Rows.Select(row =>
                 row with

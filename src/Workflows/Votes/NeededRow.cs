@@ -5,10 +5,10 @@ namespace Procedures.Votes;
 public sealed record NeededRow(string Counted, int Needed)
 {
     /// <summary>Bases that need the same number of votes share one row: more than half of 14 and of 15 is 8.</summary>
-    public static ImmutableArray<NeededRow> List(Threshold threshold, int least, int most) =>
+    public static ImmutableArray<NeededRow> List(Threshold threshold, int smallestBase, int largestBase) =>
         [
             .. Enumerable
-                .Range(least, Math.Max(0, most - least + 1))
+                .Range(smallestBase, Math.Max(0, largestBase - smallestBase + 1))
                 .GroupBy(threshold.VotesNeeded)
                 .Select(same => new NeededRow(RangeText(same.First(), same.Last()), same.Key)),
         ];

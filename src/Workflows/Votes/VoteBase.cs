@@ -156,7 +156,7 @@ public sealed record VoteBase(ImmutableArray<VoteBaseMember> Counted, ImmutableA
             if (reason is not null)
                 excluded.Add(new(member.Person, member.Name, reason));
             else
-                counted.Add(new(member.Person, member.Name) { Reason = ExclusionReasons.LiftedByComing(ifAbsent) });
+                counted.Add(new(member.Person, member.Name) { Reason = ExclusionReasons.WhyCountedWhenPresent(ifAbsent) });
         }
         return new(counted.ToImmutable(), excluded.ToImmutable()) { DependsOnWhoCame = dependsOnWhoCame };
     }
@@ -264,7 +264,7 @@ public static class ExclusionReasons
     }.ToFrozenDictionary();
 
     /// <summary>Says why somebody counts who would have been left out for this reason; null: nothing needs to be said.</summary>
-    internal static Text? LiftedByComing(string? reason) =>
+    internal static Text? WhyCountedWhenPresent(string? reason) =>
         reason switch
         {
             TemporaryElsewhere => new(
@@ -279,7 +279,7 @@ public static class ExclusionReasons
     /// Lists the people who were not counted, for the minutes. Suspended members appear only as a number, because readers must not learn
     /// about a person's suspension.
     /// </summary>
-    public static IEnumerable<(PersonId? Member, string Name, string Reason)> OnMinutes(
+    public static IEnumerable<(PersonId? Member, string Name, string Reason)> ListForMinutes(
         IReadOnlyCollection<(PersonId Member, string Name, string Reason)> excluded
     )
     {

@@ -31,7 +31,7 @@ public sealed record WhoCounts
         Concerned = "with-person-concerned",
         OnBusiness = "away-on-business-counts";
 
-    private static readonly FrozenSet<string> Words =
+    private static readonly FrozenSet<string> Keywords =
     [
         Official,
         Suspended,
@@ -49,7 +49,7 @@ public sealed record WhoCounts
     /// The rule without any keyword, and one rule for each keyword. Each keyword acts independently of the others. So
     /// if all these rules treat a member in the same way, any rule that an office can write does too.
     /// </summary>
-    internal static readonly ImmutableArray<WhoCounts> Elementary = [Everybody, .. Words.Select(word => By([word]))];
+    internal static readonly ImmutableArray<WhoCounts> Elementary = [Everybody, .. Keywords.Select(word => By([word]))];
 
     private WhoCounts() { }
 
@@ -81,7 +81,7 @@ public sealed record WhoCounts
     /// <exception cref="UnfitRule">The rule is not a list, or has an unknown keyword. Ignoring it could give a wrong
     /// result.</exception>
     public static WhoCounts By(RuleValue rule) =>
-        rule.Items.FirstOrDefault(word => !Words.Contains(word)) is { } unknown
+        rule.Items.FirstOrDefault(word => !Keywords.Contains(word)) is { } unknown
             ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "voter eligibility list")
             : By(rule.Items);
 

@@ -56,7 +56,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
         var (page, code) = await host.RequestRecoveryCodeAsync("bithu.thon6", "sau@example.org");
         var now = host.Time.GetUtcNow();
 
-        host.Time.AdjustTime(now.AddMinutes(CodeMessage.Minutes));
+        host.Time.AdjustTime(now.AddMinutes(CodeMessage.ValidMinutes));
         await page.ChoosePasswordAsync(("code", code));
         host.Time.AdjustTime(now);
 

@@ -19,7 +19,7 @@ public sealed class ProviderSessionTests(ProviderHost host) : IClassFixture<Prov
         );
         using var visitor = new ProviderVisitor(host);
         var arrival = await visitor.GetAsync(await visitor.SignInAtProviderAsync(OidcPeer.Second));
-        ShouldHoldNoToken(arrival, "linking", ProviderSignIn.Linking);
+        ShouldHoldNoToken(arrival, "linking", ProviderSignIn.LinkingScheme);
 
         var codePage = await visitor
             .PostAsync("/sign-in/link", "link", ("userName", user), ("password", "demo"))

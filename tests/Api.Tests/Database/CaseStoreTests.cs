@@ -35,7 +35,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         @case.Status.ShouldBe(CaseStatus.Finished);
         @case.Outcome.ShouldBe("granted");
         var found = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
-        CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(found.State));
+        CaseJson.Write(CaseEntry.Replay(found.Entries)).ShouldBe(CaseJson.Write(found.State));
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
         var report = await store.Get<Verification>().RunAsync();
         report.Faults.ShouldBeEmpty();
@@ -232,7 +232,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         await store.Store.WriteAsync([put.With(@case.Id, $"{number} siu h’ƀroi chi bo")]);
 
         await store.Get<SettingStore>().SetAsync("spelling", "4");
-        await new StoredSpelling(store.Store, store.Get<SettingStore>()).RenewAsync(default);
+        await new StoredSpelling(store.Store, store.Get<SettingStore>()).RecomputeAsync(default);
 
         var read = new Statement("select search from cases where id = $1:case").With(@case.Id);
         (await store.Store.SingleAsync(read, row => row.Text(0), default)).ShouldBe($"{number} siu h broi chi bo");
@@ -252,7 +252,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         ]);
 
         await store.Get<SettingStore>().SetAsync("spelling", "1");
-        await new StoredSpelling(store.Store, store.Get<SettingStore>()).RenewAsync(default);
+        await new StoredSpelling(store.Store, store.Get<SettingStore>()).RecomputeAsync(default);
 
         await store.CompleteAsync(
             first,
@@ -784,7 +784,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         var found = (await host.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
-        CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(@case));
+        CaseJson.Write(CaseEntry.Replay(found.Entries)).ShouldBe(CaseJson.Write(@case));
         (
             await host.GetRequiredService<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id)
         )!.Whole.ShouldBeTrue();
@@ -1038,7 +1038,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         var mail = taken.ShouldHaveSingleItem();
         mail.Address.ShouldNotBeNull();
-        await outbox.AcceptedAsync(mail.Id, "id@example", "250 ok");
+        await outbox.MarkAcceptedAsync(mail.Id, "id@example", "250 ok");
         var administrator = store.ScopeOf(As(Roles.Administrator, DemoProvince.Province));
         (await outbox.ListAsync(administrator, size: 200))
             .Items.Single(row => row.Id == mail.Id)

@@ -17,7 +17,7 @@ internal static class ShippedRehearsals
         foreach (var shipped in ShippedProcedure.Ids.Select(id => inForce.AllOf(id).First()))
         {
             var terms = shipped.Terms.Append(new("unused", new PathTerm("today")));
-            var refusal = await rehearsals.RefusalAsync(shipped with { Terms = terms.ToFrozenDictionary() });
+            var refusal = await rehearsals.RefuseIfDeadEndAsync(shipped with { Terms = terms.ToFrozenDictionary() });
             (refusal?.Errors.Values.First()[0].En).ShouldBeNull(shipped.Id);
         }
     }

@@ -189,7 +189,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         var @case = new CaseId(Guid.Parse(id));
         var typed = JsonSerializer.SerializeToElement(Denouncer);
         await host.Get<TaskDraftStore>().SaveAsync(@case, 1, account.Person, typed);
-        await host.Get<SheetDraftStore>().SaveAsync(account.Person, Sheet, typed, seen: null);
+        await host.Get<SheetDraftStore>().SaveAsync(account.Person, Sheet, typed, expectedVersion: null);
         await host.Get<FrozenPaperStore>()
             .AddAsync(new(@case, "notice", 0, false, Denouncer), host.Get<CaseClock>().Now, default);
         var draft = new SubmittedDraft
@@ -207,7 +207,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
             ApprovalState.Waiting,
             draft
         );
-        await host.Get<IDatabase>().WriteAsync([host.Get<SigningStore>().Adding(request)]);
+        await host.Get<IDatabase>().WriteAsync([host.Get<SigningStore>().BuildAddCall(request)]);
         await host.Get<SignedFileStore>().AddOriginalAsync(id, @case, Encoding.UTF8.GetBytes(Letter));
         var now = host.Get<CaseClock>().Now;
         var view = new SavedView($"view-{round}", account.Person, "Hồ sơ", new Dictionary<string, string>());
@@ -287,7 +287,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     {
         (await database.ColumnsWithAsync(Denouncer)).ShouldBeEmpty();
         var thief = new DataCipher { Keys = new DataKeys(database.Cipher.Keys.All[..earlierKeys]).WithNewKey() };
-        foreach (var column in EncryptedColumn.OfContent)
+        foreach (var column in EncryptedColumn.ContentColumns)
         {
             var read = new Statement($"select {column.Name} from {column.Table} where {column.Filter}");
             var values = await database.ListAsync(read.With(), row => row.Value(0, column.Type));
@@ -303,7 +303,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     private static async Task ShouldShowScanNameAsync(KeyedHost host)
     {
         using var content = new MemoryStream("%PDF-1.7 scan"u8.ToArray());
-        var upload = await host.Get<FileStore>().SaveAsync(content, "scan.pdf", by: new(1), largest: 100);
+        var upload = await host.Get<FileStore>().SaveAsync(content, "scan.pdf", by: new(1), maxSize: 100);
         var scan = upload.ShouldBeOfType<UploadResult.Saved>().File;
         var addPaper = new Statement(
             """

@@ -91,7 +91,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     {
         var configuration = new ConfigurationBuilder().AddInMemoryCollection([new(key, "x")]).Build();
 
-        KnownSettings.UnknownIn(configuration).Select(setting => setting.Nearest).SingleOrDefault().ShouldBe(nearest);
+        KnownSettings.FindUnknown(configuration).Select(setting => setting.Nearest).SingleOrDefault().ShouldBe(nearest);
     }
 
     [Fact]
@@ -303,7 +303,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     {
         var administrator = await SetAdministratorContactAsync();
         var call = host.Get<Outbox>()
-            .Queuing(key, kind, administrator.Person, administrator.Name, model, host.Get<CaseClock>().Now);
+            .BuildQueueCall(key, kind, administrator.Person, administrator.Name, model, host.Get<CaseClock>().Now);
         await host.Get<IDatabase>().WriteAsync([call]);
     }
 

@@ -132,7 +132,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
                 .Select(async number =>
                 {
                     await host.OpenCeremonyAsync(host.Clock.Today, $"Người xin vào Đảng {number:000}");
-                    await host.Get<IDatabase>().WriteAsync([ReferenceDataCache.Invalidating()]);
+                    await host.Get<IDatabase>().WriteAsync([ReferenceDataCache.BuildInvalidateCall()]);
                     await host.Get<ReferenceDataCache>().RefreshAsync();
                     await host.OpenCeremonyAsync(host.Clock.Today, $"Người xin vào Đảng {100 + number}");
                 })

@@ -75,7 +75,7 @@ public abstract class QuarantineTests(StoreUnderTest store) : IAsyncLifetime
         await Should.ThrowAsync<TimeoutException>(() => RunAsync(() => throw new TimeoutException()));
 
         using var next = NewHost();
-        (await next.DueAsync(WorkKind.Search, default)).ShouldBeEmpty();
+        (await next.KeysDueForRetryAsync(WorkKind.Search, default)).ShouldBeEmpty();
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public abstract class QuarantineTests(StoreUnderTest store) : IAsyncLifetime
         await Should.ThrowAsync<InvalidDataException>(() => host.WatchAsync(WorkKind.Search, "loop", Fail, default));
 
         (await CheckAsync()).IsBad.ShouldBeTrue();
-        (await host.DueAsync(WorkKind.Search, default)).ShouldBeEmpty();
+        (await host.KeysDueForRetryAsync(WorkKind.Search, default)).ShouldBeEmpty();
         await host.WatchAsync(WorkKind.Search, "loop", Succeed, default);
         (await CheckAsync()).IsBad.ShouldBeFalse();
     }
@@ -99,7 +99,7 @@ public abstract class QuarantineTests(StoreUnderTest store) : IAsyncLifetime
     private async Task EndTheHostAsync()
     {
         using var next = NewHost();
-        await next.DueAsync(WorkKind.Search, default);
+        await next.KeysDueForRetryAsync(WorkKind.Search, default);
         throw new OperationCanceledException();
     }
 

@@ -86,7 +86,7 @@ public sealed class RestoreTests(PostgresServer postgres) : IDisposable
         await WorkAroundABackupAsync();
         await RunAsync("set-aside");
         await RunAsync("restore", Backup);
-        Backups.Remove(Database["Database:Sqlite"]!);
+        Backups.DeleteSqliteFiles(Database["Database:Sqlite"]!);
 
         (await RunAsync("restore", Backup)).ShouldContain("SIGN-IN IS CLOSED");
 
@@ -206,8 +206,8 @@ public sealed class RestoreTests(PostgresServer postgres) : IDisposable
         await feeds.RevokeAsync(inspector.Person);
         await store.WriteAsync([
             new Statement("delete from passkeys where id = 'lost'").With(),
-            ServiceAccountStore.Revoking("lost"),
-            AccountStore.Putting(await AccountAsync(host, host.UserWith("clerk")) with { Enabled = false }),
+            ServiceAccountStore.BuildRevokeCall("lost"),
+            AccountStore.BuildSaveCall(await AccountAsync(host, host.UserWith("clerk")) with { Enabled = false }),
             new Statement("update positions set valid_to = $2:day where person = $1:int").With(
                 inspector.Person,
                 new DateOnly(2026, 1, 4)
@@ -222,7 +222,7 @@ public sealed class RestoreTests(PostgresServer postgres) : IDisposable
         Call[] Adding(string id) =>
             [
                 AddPasskey.With(id, secretary.UserName, secretary.Stamp),
-                ServiceAccountStore.Adding(new(id, id, new(host.Cell), ["answer"], new(2099, 1, 1), false), id),
+                ServiceAccountStore.BuildAddCall(new(id, id, new(host.Cell), ["answer"], new(2099, 1, 1), false), id),
             ];
     }
 
@@ -233,7 +233,7 @@ public sealed class RestoreTests(PostgresServer postgres) : IDisposable
         {
             if (await Get<IDatabase>(host).AnyAsync(WorkingPasskey.With(id)))
                 ways.Add($"passkey {id}");
-            if (await Get<ServiceAccountStore>(host).OwnerAsync(id) is not null)
+            if (await Get<ServiceAccountStore>(host).FindByTokenAsync(id) is not null)
                 ways.Add($"service {id}");
             if (await Get<CalendarFeedStore>(host).OwnerAsync(id) is not null)
                 ways.Add($"calendar {id}");

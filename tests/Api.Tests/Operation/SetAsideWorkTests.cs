@@ -81,7 +81,7 @@ public sealed class SetAsideWorkTests(AHost host)
         await page.PostAsync("try-again");
 
         (await host.Get<SetAsideChecks>().RunAsync()).Single().IsBad.ShouldBeFalse();
-        (await host.Get<Quarantine>().DueAsync(WorkKind.Imports, default)).ShouldBe(["77777"]);
+        (await host.Get<Quarantine>().KeysDueForRetryAsync(WorkKind.Imports, default)).ShouldBe(["77777"]);
     }
 
     [Fact]

@@ -103,9 +103,9 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
         {
             await office.GetRequiredService<IStore>().MigrateAsync();
             await office.GetRequiredService<DatabaseEncryption>().UnlockAsync(default);
-            await office.GetRequiredService<IStore>().WriteAsync([SettingStore.Setting(Mark, "in the backup")]);
+            await office.GetRequiredService<IStore>().WriteAsync([SettingStore.BuildSetCall(Mark, "in the backup")]);
             await office.GetRequiredService<Backups>().WriteAsync(backup);
-            await office.GetRequiredService<IStore>().WriteAsync([SettingStore.Setting(Mark, "after the backup")]);
+            await office.GetRequiredService<IStore>().WriteAsync([SettingStore.BuildSetCall(Mark, "after the backup")]);
         }
 
         var (code, output) = await InProcess.RunAsync("set-aside", $"--{setting}={database}");

@@ -28,5 +28,5 @@ public sealed class CitationTests
         Cited(basis, "2026-01-05").ShouldBe([cited]);
 
     private static List<string> Cited(string basis, string day) =>
-        Citations.Joined(ScenarioPapers.Citations.List(basis, DateOnly.Parse(day, CultureInfo.InvariantCulture)));
+        Citations.Join(ScenarioPapers.Citations.List(basis, DateOnly.Parse(day, CultureInfo.InvariantCulture)));
 }

@@ -74,7 +74,7 @@ public sealed class IssuerTests
     {
         var province = ScenarioPapers.ProvinceAfter("training-course/scenarios/27-certificates.json");
         var decision = SimulatedPapers.List(province, ScenarioPapers.Citations, province.Cases[0]).First().Paper;
-        var state = PaperPrinter.AsOf(province.Cases[0].Entries, decision.Entry);
+        var state = PaperPrinter.StateAfterEntry(province.Cases[0].Entries, decision.Entry);
 
         MergeFieldRevisions.Detect(Shipped.None).ShouldBe(MergeFieldRevision.First);
         MergeFieldRevisions.Detect(ScenarioPapers.Files.Shipped).ShouldBe(Enum.GetValues<MergeFieldRevision>().Max());

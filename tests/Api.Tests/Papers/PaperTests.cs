@@ -111,7 +111,7 @@ public sealed class PaperTests
                     Procedures.Papers.PaperTemplate.Read(text).Parts.Select(part => part.Name)
                 )
             )
-            .Append(Procedures.Papers.TemplateTexts.Plain)
+            .Append(Procedures.Papers.TemplateTexts.DefaultTemplate)
             .Append(UpwardReports.Template);
         texts.Keys.Order().ShouldBe(used.Distinct().Order());
     }

@@ -100,7 +100,7 @@ public sealed class RatingPaperTests
     {
         var reason = CampaignRefusals.OpenAlready("Chi bộ thôn Một", "XC 2027/0001").Sentence.Vi;
 
-        ListedCases.WordsOfRefusal(reason, MergeFieldRevision.Namesakes).ShouldBeNull();
+        ListedCases.DescribeRefusal(reason, MergeFieldRevision.Namesakes).ShouldBeNull();
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public sealed class RatingPaperTests
             .First(paper => paper.Code == "BTH");
 
         var total = ListedGrades
-            .Totals([.. member.Writer.List, .. cell.Writer.List], Percent.Rounded)
+            .Totals([.. member.Writer.List, .. cell.Writer.List], Percent.FormatRounded)
             .ShouldHaveSingleItem();
 
         total["count"].ShouldBe(1);

@@ -142,7 +142,7 @@ internal static class ScenarioPapers
                             .Distinct(),
                     ],
                     printed.Paper.Issuer,
-                    printed.Paper.Definition.Template ?? TemplateTexts.Plain,
+                    printed.Paper.Definition.Template ?? TemplateTexts.DefaultTemplate,
                     printed.Writer,
                     printed.Paper.Date,
                     province.Organisations

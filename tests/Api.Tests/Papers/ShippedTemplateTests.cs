@@ -133,7 +133,7 @@ public sealed class ShippedTemplateTests
         papers.Add(
             numberedPaper with
             {
-                Template = TemplateTexts.Plain,
+                Template = TemplateTexts.DefaultTemplate,
                 Html = ScenarioPapers.Templates.Print(null, numberedPaper.Writer.Build()),
             }
         );

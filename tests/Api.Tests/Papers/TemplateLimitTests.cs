@@ -118,7 +118,7 @@ public sealed class TemplateLimitTests(AHost host)
         var register = host.Get<ReferenceDataCache>();
         var longAgo = new DateOnly(2025, 1, 1);
         var number = register.Current.Overrides.Last;
-        var calls = new List<Call> { ReferenceDataCache.Invalidating() };
+        var calls = new List<Call> { ReferenceDataCache.BuildInvalidateCall() };
         foreach (var (name, html) in templates)
         {
             var content = JsonSerializer.SerializeToElement(new { html, vi = name });
@@ -128,7 +128,7 @@ public sealed class TemplateLimitTests(AHost host)
                 ByName = "Quản trị",
                 At = Instant.StartOf(longAgo),
             };
-            calls.Add(OverrideStore.Adding(entry, new PersonId(1)));
+            calls.Add(OverrideStore.BuildAddCall(entry, new PersonId(1)));
         }
         await host.Get<IDatabase>().WriteAsync(calls);
         await register.RefreshAsync();

@@ -49,7 +49,7 @@ public sealed class TemplateTests(AnOffice office)
         );
         office
             .Services.GetRequiredService<ReferenceDataCache>()
-            .Current.Overrides.Standing("template", "admission-decision")
+            .Current.Overrides.CurrentEntriesOf("template", "admission-decision")
             .ShouldBeEmpty();
     }
 
@@ -107,15 +107,15 @@ public sealed class TemplateTests(AnOffice office)
         var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
         register
             .Words("morning", NextMonth.AddDays(-1), Language.Vietnamese)
-            .Say("tasks", ("count", 2))
+            .Format("tasks", ("count", 2))
             .ShouldBe("2 việc chờ đồng chí");
         register
             .Words("morning", NextMonth, Language.Vietnamese)
-            .Say("tasks", ("count", 2))
+            .Format("tasks", ("count", 2))
             .ShouldBe("Hôm nay có 2 việc");
         register
             .Words("morning", NextMonth, Language.English)
-            .Say("tasks", ("count", 2))
+            .Format("tasks", ("count", 2))
             .ShouldBe("2 tasks are waiting for you");
 
         await office

@@ -43,9 +43,9 @@ public abstract class HeldNumberTests(StoreUnderTest store)
     [Fact]
     public async Task A_user_name_cannot_be_written_for_a_second_person()
     {
-        await Database.WriteAsync([AccountStore.Putting(new("an.mau", null, new(24), true, "An"))]);
+        await Database.WriteAsync([AccountStore.BuildSaveCall(new("an.mau", null, new(24), true, "An"))]);
 
-        var ofOther = AccountStore.Putting(new("an.mau", null, new(25), true, "An"));
+        var ofOther = AccountStore.BuildSaveCall(new("an.mau", null, new(25), true, "An"));
 
         await Should.ThrowAsync<LostRaceException>(Database.WriteAsync([ofOther]));
     }
@@ -70,7 +70,7 @@ public abstract class HeldNumberTests(StoreUnderTest store)
 
         static async Task<bool> UpgradeAsync(ITransaction transaction)
         {
-            await EarlierNumbers.HoldAsync(transaction);
+            await EarlierNumbers.FillHeldNumbersAsync(transaction);
             await transaction.CommitAsync([]);
             return true;
         }
@@ -86,7 +86,7 @@ public abstract class HeldNumberTests(StoreUnderTest store)
     private Task<int[]> IssueCardAsync(int person, string number)
     {
         var now = Now;
-        return Database.WriteAsync([Card(person, number, now), .. HeldNumbers.FollowingRecords([new(person)], now)]);
+        return Database.WriteAsync([Card(person, number, now), .. HeldNumbers.BuildNewRecordCalls([new(person)], now)]);
     }
 
     private Call Card(int person, string number, Instant at = default)
@@ -98,7 +98,7 @@ public abstract class HeldNumberTests(StoreUnderTest store)
             null,
             JsonSerializer.SerializeToElement(new { number })
         );
-        return EarlierRecordStore.Adding(card, new(person), null, "/", at, import: null);
+        return EarlierRecordStore.BuildAddCall(card, new(person), null, "/", at, import: null);
     }
 }
 

@@ -145,7 +145,7 @@ internal static class ListBenchmark
             var number = i.ToString("000000", CultureInfo.InvariantCulture);
             var born = new DateOnly(1950, 1, 1).AddDays(i % 18_000);
             var joined = born.AddYears(25);
-            writer.Row(
+            writer.WriteRow(
                 $"99.{commune:000}.{cell:000}",
                 $"Chi bộ thôn {cell}",
                 $"Nguyễn Văn Mẫu {number}",

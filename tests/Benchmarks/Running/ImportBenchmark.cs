@@ -84,7 +84,7 @@ internal static class ImportBenchmark
         {
             var member = row.Record;
             var id = ++number;
-            writer.Row(
+            writer.WriteRow(
                 directory.Get(member.Cell).Code,
                 directory.NameOf(member.Cell),
                 $"{member.Name} B",

@@ -31,7 +31,7 @@ internal static class RoutingBenchmark
 
         await host.Get<IStore>()
             .WriteAsync([
-                ReroutingStore.Adding(
+                ReroutingStore.BuildAddCall(
                     new(RoutingChangeKind.Place, host.ReferenceData.Directory.Root, [], new Text("Thay đổi toàn tỉnh."))
                 ),
             ]);

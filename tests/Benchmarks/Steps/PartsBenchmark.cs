@@ -93,7 +93,7 @@ internal static class PartsBenchmark
             host.Store.SingleAsync(read.With(), row => row.Long(0)).GetAwaiter().GetResult()
         );
         var commit = Microseconds(() =>
-            host.Store.WriteAsync([ReferenceDataCache.Invalidating()]).GetAwaiter().GetResult()
+            host.Store.WriteAsync([ReferenceDataCache.BuildInvalidateCall()]).GetAwaiter().GetResult()
         );
         Console.WriteLine($"\nThe smallest read takes {roundTrip}, and the smallest commit {commit}.");
 

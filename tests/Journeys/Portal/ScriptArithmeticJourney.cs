@@ -132,7 +132,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             var graded = QuotaCounting
                 .Count(cap, Ratings, "excellent", groups, rows, tieNeeded: 5)
                 .Where(group => group.Base > 0);
-            return string.Join("; ", graded.Select(group => group.Words(new("excellent"), new("good")).Vi));
+            return string.Join("; ", graded.Select(group => group.Describe(new("excellent"), new("good")).Vi));
         }
     }
 

@@ -107,7 +107,7 @@ internal sealed class CrossedCase
             return new() { Data = new JsonObject { [field] = value.DeepClone() } };
         if (Course.Grade is not { } grade || @case.Definition.Step(item.Step) is not GradedVote)
             return new();
-        var ballot = province.Look(@case, item.Id, SimulatedProvince.ActorOf(item.Assignees[0])).Sheet?.Ballot;
+        var ballot = province.PreviewTask(@case, item.Id, SimulatedProvince.ActorOf(item.Assignees[0])).Sheet?.Ballot;
         var isAllowed = ballot?.Grades.Any(offered => offered.Id == grade && offered.Barred is null) == true;
         return isAllowed ? new() { Told = new JsonObject { [grade] = ballot!.Base } } : new();
     }
@@ -171,7 +171,7 @@ internal sealed class CrossedCase
         var organisation = tree.PlaceOfPost(role, place, SceneTree.Cell, province.Today)!.Value;
         HashSet<PersonId> concerned = [member];
         var holders = combination.Procedure.HasCircle
-            ? tree.HoldersWithin(role, organisation, province.Today, concerned)
+            ? tree.HoldersOfRestrictedTask(role, organisation, province.Today, concerned)
             : tree.Holders(role, organisation, province.Today, concerned);
         return new(holders[0].Person, holders[0].Name, holders[0].Role, holders[0].Organisation);
     }
@@ -203,7 +203,7 @@ internal sealed class CrossedCase
                 break;
             case CompetenceTargets.ManagedAbove:
                 SeatAt(SceneTree.Commune);
-                province.Register.Note(member, null, new(0, RecordKinds.PostManagement, since, null, CaseJson.Empty));
+                province.Register.AddRecord(member, null, new(0, RecordKinds.PostManagement, since, null, CaseJson.Empty));
                 break;
             case CompetenceTargets.ProvincialCommittee:
                 SeatAt(SceneTree.Province);

@@ -61,7 +61,7 @@ public sealed class CrossingTests(ITestOutputHelper output)
                 SceneTree.Cell,
                 day,
                 tree,
-                CompetenceTargets.IsUsual
+                CompetenceTargets.IsDefault
             )
             where row is null || !tree.Bodies.IsAt(row.DeciderBody, tree.TypeAt(row.Decider, day))
             select $"{procedure.Matter}; {unit}; {day:yyyy-MM-dd}";

@@ -211,7 +211,7 @@ public sealed class WhoStartsTests
 
         public OrganisationId? CompetentFor(Definition procedure)
         {
-            var row = Shipped.Tables.Competence.Find(procedure.Matter, Id, Day, Tree, CompetenceTargets.IsUsual);
+            var row = Shipped.Tables.Competence.Find(procedure.Matter, Id, Day, Tree, CompetenceTargets.IsDefault);
             return procedure.Start.Who.Any(who => who.Of == Places.Proposer) ? row?.Proposer : row?.Decider;
         }
 

@@ -51,7 +51,7 @@ public sealed class HolidayTests
     [Fact]
     public void A_year_with_a_notice_has_no_computed_day()
     {
-        var confirmed = ShippedRules.Calendar.Confirmed([2030]);
+        var confirmed = ShippedRules.Calendar.WithConfirmedYears([2030]);
 
         RowsOf(confirmed, 2027).ShouldAllBe(row => !row.Provisional);
         RowsOf(confirmed, 2030).ShouldBeEmpty();

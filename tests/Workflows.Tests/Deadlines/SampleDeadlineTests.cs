@@ -10,7 +10,7 @@ public sealed class SampleDeadlineTests
 {
     private static (SampleDeadline? Tried, string? Refused) Try(string deadline, string given = "{}")
     {
-        var (tried, refusal) = SampleDeadline.Try(
+        var (tried, refusal) = SampleDeadline.Compute(
             JsonElement.Parse(deadline),
             ShippedRules.Day("02-03-2026"),
             JsonSerializer.Deserialize<ImmutableSortedDictionary<string, JsonElement>>(given)!,

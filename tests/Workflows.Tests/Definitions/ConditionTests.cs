@@ -88,7 +88,7 @@ public sealed class ConditionTests
             )
         );
         condition.FailingRow(Values).ShouldBe(1);
-        condition.WhereItFails(Values).GetValue("who").Print().ShouldBe("y");
+        condition.ValuesAtFailure(Values).GetValue("who").Print().ShouldBe("y");
     }
 
     [Theory]

@@ -38,7 +38,7 @@ public sealed class ShippedProceduresTests
     {
         var rules = ShippedRules.Book;
         foreach (var id in Objects(JsonNode.Parse(Text(procedure))).SelectMany(RulesOf).Distinct())
-            rules.Knows(id).ShouldBeTrue(id);
+            rules.IsKnown(id).ShouldBeTrue(id);
     }
 
     [Theory, MemberData(nameof(Procedures))]

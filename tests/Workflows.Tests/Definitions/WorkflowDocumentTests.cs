@@ -216,7 +216,7 @@ public sealed class WorkflowDocumentTests
         );
         ((FlowJoin)definition["join"]).Mode.ShouldBe(JoinMode.WaitAllActive);
         ((FinishNode)definition["end"]).Result.ShouldBe("admitted");
-        definition.Map.Incoming("join").ShouldBe(2);
+        definition.Map.CountIncoming("join").ShouldBe(2);
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class DigestTests
         new(item.Case, item.Deadline, what, due is null ? item.Due : ShippedRules.Day(due), ShippedRules.Day(on));
 
     private static DigestLine? Line(DigestItem item, string today, params ReportedDeadline[] reported) =>
-        Digest.Lines([item], reported, ShippedRules.Day(today), Soon).SingleOrDefault();
+        Digest.BuildLines([item], reported, ShippedRules.Day(today), Soon).SingleOrDefault();
 
     [Theory]
     [InlineData("09-02-2026", null)] // four working days left
@@ -68,7 +68,7 @@ public sealed class DigestTests
     [Fact]
     public void Lines_are_sorted_by_severity_and_then_by_due_date()
     {
-        var lines = Digest.Lines(
+        var lines = Digest.BuildLines(
             [
                 Item(1, "25-02-2026"),
                 Item(2, "24-02-2026", statutory: false),
@@ -106,8 +106,8 @@ public sealed class DigestTests
             Morning.Plan(
                 leader,
                 [],
-                Digest.Lines(items, [], ShippedRules.Day("23-02-2026"), Soon),
-                reminded: false,
+                Digest.BuildLines(items, [], ShippedRules.Day("23-02-2026"), Soon),
+                hasReminder: false,
                 ATree.Directory(),
                 ShippedRules.Day("23-02-2026")
             );
@@ -169,7 +169,7 @@ public sealed class DigestTests
 
     [Fact]
     public void A_deadline_that_concerns_somebody_twice_is_one_line() =>
-        Digest.Lines([Item(1, "13-02-2026"), Item(1, "13-02-2026")], [], Due, Soon).ShouldHaveSingleItem();
+        Digest.BuildLines([Item(1, "13-02-2026"), Item(1, "13-02-2026")], [], Due, Soon).ShouldHaveSingleItem();
 
     // Recipients
 

@@ -44,7 +44,7 @@ public sealed class CellProfileTests
         );
         var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [Shipped.Definition("cell-dissolve")]);
         var item = run.Case!.WorkItemOf("plan")!;
-        run.Province.Look(
+        run.Province.PreviewTask(
                 run.Case,
                 item.Id,
                 SimulatedProvince.ActorOf(item.Assignees[0]),

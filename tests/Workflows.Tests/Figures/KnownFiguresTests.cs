@@ -65,7 +65,7 @@ public sealed class KnownFiguresTests
     public void The_latest_entry_counts_unless_it_was_cleared()
     {
         FigureEntry Entry(long? number) => new(FigureEntry.Target, Figure.Admitted, Year, number, "");
-        FigureEntry.Standing([Entry(9), Entry(8)]).Single().Number.ShouldBe(8);
-        FigureEntry.Standing([Entry(9), Entry(null)]).ShouldBeEmpty();
+        FigureEntry.CurrentEntries([Entry(9), Entry(8)]).Single().Number.ShouldBe(8);
+        FigureEntry.CurrentEntries([Entry(9), Entry(null)]).ShouldBeEmpty();
     }
 }

@@ -38,8 +38,8 @@ public sealed class MemberBookTests
         book.On(new(2026, 12, 31)).Count().ShouldBe(1);
         book.On(new(2026, 12, 16)).ShouldBeEmpty();
         book.Moves(FigurePeriod.Year(2026)).ShouldBeEmpty();
-        book.Begins([Cell, Other]).ShouldBe(FirstList);
-        book.Begins([Other]).ShouldBeNull();
+        book.FirstKnownDay([Cell, Other]).ShouldBe(FirstList);
+        book.FirstKnownDay([Other]).ShouldBeNull();
     }
 
     [Fact]
@@ -143,7 +143,7 @@ public sealed class MemberBookTests
         foreach (var count in new[] { 1, 3_000 })
         {
             PersonId[] people = [.. Enumerable.Range(1, count).Select(person => new PersonId(person))];
-            var changed = book.With(
+            var changed = book.WithHistories(
                 people,
                 people.SelectMany(person =>
                     CountedMember.ListFromHistory(

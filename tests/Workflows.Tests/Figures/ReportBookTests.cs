@@ -24,9 +24,9 @@ public sealed class ReportBookTests
             .Admitted(6, new(2026, 11, 19))
             .Admitted(6, new(2026, 11, 19))
             .Of(Period);
-        (report.At(1, Figure.Members), report.Later(new(1), Figure.Members)).ShouldBe((10, 2));
-        (report.At(1, Figure.Admitted), report.Later(new(1), Figure.Admitted)).ShouldBe((0, 2));
-        report.Later(new(11), Figure.Members).ShouldBeNull("nothing came later there");
+        (report.At(1, Figure.Members), report.ChangeSinceLocking(new(1), Figure.Members)).ShouldBe((10, 2));
+        (report.At(1, Figure.Admitted), report.ChangeSinceLocking(new(1), Figure.Admitted)).ShouldBe((0, 2));
+        report.ChangeSinceLocking(new(11), Figure.Members).ShouldBeNull("nothing came later there");
     }
 
     [Fact]

@@ -11,14 +11,14 @@ public sealed class SmallGroupsTests
     private const int Least = 5;
 
     private static string[] Words(PublishedFigures published, int column) =>
-        [.. published.Rows.Select(row => row[column].Words(Least).Vi)];
+        [.. published.Rows.Select(row => row[column].Describe(Least).Vi)];
 
     [Fact]
     public void Hiding_a_small_figure_hides_a_second_one_and_keeps_the_total()
     {
         // expulsions, removals, warnings and reprimands in a half-year
         Words(
-                SmallGroups.Tell(
+                SmallGroups.Publish(
                     [
                         [3],
                         [7],
@@ -36,7 +36,7 @@ public sealed class SmallGroupsTests
     public void Two_small_figures_hide_each_other_unless_their_sum_reveals_them()
     {
         Words(
-                SmallGroups.Tell(
+                SmallGroups.Publish(
                     [
                         [2],
                         [3],
@@ -49,7 +49,7 @@ public sealed class SmallGroupsTests
             .ShouldBe(["dưới 5", "dưới 5", "48", "53"]);
         // eight can only be four and four: a third one is hidden too
         Words(
-                SmallGroups.Tell(
+                SmallGroups.Publish(
                     [
                         [4],
                         [4],
@@ -65,7 +65,7 @@ public sealed class SmallGroupsTests
     [Fact]
     public void Only_the_total_is_shown_if_a_small_figure_cannot_be_hidden()
     {
-        var published = SmallGroups.Tell(
+        var published = SmallGroups.Publish(
             [
                 [4],
                 [4],
@@ -79,7 +79,7 @@ public sealed class SmallGroupsTests
     [Fact]
     public void A_table_without_small_figures_is_shown_in_full_including_zeros()
     {
-        var published = SmallGroups.Tell(
+        var published = SmallGroups.Publish(
             [
                 [0, 12],
                 [1465, 5],
@@ -87,7 +87,7 @@ public sealed class SmallGroupsTests
             Least
         );
         published
-            .Rows.Select(row => string.Join(' ', row.Select(figure => figure.Words(Least).Vi)))
+            .Rows.Select(row => string.Join(' ', row.Select(figure => figure.Describe(Least).Vi)))
             .ShouldBe(["0 12 12", "1.465 5 1.470", "1.465 17 1.482"]);
     }
 
@@ -100,7 +100,7 @@ public sealed class SmallGroupsTests
             Config.QuickThrowOnFailure.WithReplay(13, 7).WithMaxTest(100),
             Prop.ForAll(tables.ToArbitrary(), counted =>
             {
-                var published = SmallGroups.Tell(counted, Least);
+                var published = SmallGroups.Publish(counted, Least);
                 if (IsTotalAlone(published))
                     return true;
                 var found = published.Rows.Select(row => row.Select(_ => new HashSet<int>()).ToArray()).ToArray();
@@ -128,7 +128,7 @@ public sealed class SmallGroupsTests
             Config.QuickThrowOnFailure.WithReplay(13, 9).WithMaxTest(1000),
             Prop.ForAll(tables.ToArbitrary(), counted =>
             {
-                var table = SmallGroups.Tell(counted, Least);
+                var table = SmallGroups.Publish(counted, Least);
                 var published = table.Rows;
                 var whole = WithSums(counted);
                 var isAccurate = published

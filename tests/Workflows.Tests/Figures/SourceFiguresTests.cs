@@ -33,7 +33,7 @@ public sealed class SourceFiguresTests
             .ShouldBe(["1.465/1.576 92,95 %", "1.233/1.576 78,23 %", "506/1.576 32,10 %"]);
 
         var kinds = january
-            .Where(figure => figure.Key.StartsWith(Figure.Kinds, StringComparison.Ordinal))
+            .Where(figure => figure.Key.StartsWith(Figure.KindPrefix, StringComparison.Ordinal))
             .Select(figure => figure.Value)
             .ToArray();
         (kinds.Length, kinds.Sum(kind => kind.N)).ShouldBe((10, ReportedProvince.Cells));

@@ -79,8 +79,8 @@ public sealed class TreeCountsTests
     public void A_cell_without_a_kind_inherits_the_kind_of_its_parent()
     {
         var counted = On(new(2026, 12, 31));
-        counted[Figure.Kinds + OrganisationKinds.Commune].ShouldBe(new(1, 2));
-        counted[Figure.Kinds + OrganisationKinds.PublicService].ShouldBe(new(1, 2));
+        counted[Figure.KindPrefix + OrganisationKinds.Commune].ShouldBe(new(1, 2));
+        counted[Figure.KindPrefix + OrganisationKinds.PublicService].ShouldBe(new(1, 2));
     }
 
     [Fact]

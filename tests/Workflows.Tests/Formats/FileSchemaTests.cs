@@ -129,7 +129,7 @@ public sealed partial class FileSchemaTests
                 if (!objects.TryGetValue(path, out var found) || found.Shape.IsCaseSensitive)
                     return;
                 var isHidden =
-                    ConsultationKind.OfAnswer.Contains(name)
+                    ConsultationKind.AnswerProperties.Contains(name)
                     && found.Source["type"].Text == ConsultationKind.Kind.TypeName;
                 if (found.Shape.Find(name) is null && !isHidden && !unused.IsMatch($"{path}.{name}"))
                     lacking.Add($"{path}.{name}");

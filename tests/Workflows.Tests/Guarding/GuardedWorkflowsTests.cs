@@ -48,7 +48,7 @@ public sealed class GuardedWorkflowsTests
             JsonNode.Parse(value);
 
         GuardedWorkflows
-            .CanWiden([before.ToDefinition()], before, WorkflowDocument.Parse(after.ToJsonString()))
+            .CanChangeAccess([before.ToDefinition()], before, WorkflowDocument.Parse(after.ToJsonString()))
             .ShouldBe(widens);
     }
 
@@ -64,8 +64,8 @@ public sealed class GuardedWorkflowsTests
         var open = Hiding("nothing");
         var closed = Hiding(hidden);
 
-        GuardedWorkflows.CanWiden([open.ToDefinition()], open, closed).ShouldBe(waits);
-        GuardedWorkflows.CanWiden([open.ToDefinition(), closed.ToDefinition()], closed, open).ShouldBe(waits);
+        GuardedWorkflows.CanChangeAccess([open.ToDefinition()], open, closed).ShouldBe(waits);
+        GuardedWorkflows.CanChangeAccess([open.ToDefinition(), closed.ToDefinition()], closed, open).ShouldBe(waits);
     }
 
     [Theory]
@@ -76,7 +76,7 @@ public sealed class GuardedWorkflowsTests
     public void A_new_procedure_needs_a_second_person_when_it_is_restricted_reads_sanctions_or_gives_posts(
         string copied,
         bool widens
-    ) => GuardedWorkflows.CanWiden([], null, Shipped(copied)).ShouldBe(widens);
+    ) => GuardedWorkflows.CanChangeAccess([], null, Shipped(copied)).ShouldBe(widens);
 
     [Fact]
     public void Only_a_field_that_is_asked_because_of_a_sanction_loses_its_label()
@@ -85,7 +85,7 @@ public sealed class GuardedWorkflowsTests
 
         var changed = rating
             .Step("cell-proposal")
-            .Fields.Where(field => SanctionWords.Neutral(field, rating).Label != field.Label);
+            .Fields.Where(field => SanctionWords.WithNeutralLabel(field, rating).Label != field.Label);
 
         changed.Select(field => field.Id).ShouldBe(["spared"]);
     }

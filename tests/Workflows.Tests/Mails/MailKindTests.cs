@@ -16,7 +16,7 @@ public sealed class MailKindTests
     private static OwnContentOf Typed(params (string Field, string Words)[] changed)
     {
         var now = Office.AsDelivered.Shipped.Read(Mails)["morning"][0].Content;
-        var typed = Mails.Fill("morning", now, Office.AsDelivered);
+        var typed = Mails.BuildInitialValues("morning", now, Office.AsDelivered);
         foreach (var (field, words) in changed)
             typed[field] = words;
         var read = Mails.Read("morning", JsonSerializer.SerializeToElement(typed), now, Office.AsDelivered);
@@ -28,15 +28,15 @@ public sealed class MailKindTests
     [Fact]
     public void A_text_is_filled_with_its_values_and_has_an_English_singular()
     {
-        Words().Say("tasks", ("count", 3)).ShouldBe("3 việc chờ đồng chí");
-        Words(language: Language.English).Say("tasks", ("count", 3)).ShouldBe("3 tasks are waiting for you");
-        Words(language: Language.English).Say("tasks", ("count", 1)).ShouldBe("1 task is waiting for you");
+        Words().Format("tasks", ("count", 3)).ShouldBe("3 việc chờ đồng chí");
+        Words(language: Language.English).Format("tasks", ("count", 3)).ShouldBe("3 tasks are waiting for you");
+        Words(language: Language.English).Format("tasks", ("count", 1)).ShouldBe("1 task is waiting for you");
     }
 
     [Fact]
     public void Placeholders_inside_a_value_are_not_expanded() =>
         Words()
-            .Say("subject", ("step", "{case} <b>"), ("case", "{state}"), ("state", "Còn 3 ngày"))
+            .Format("subject", ("step", "{case} <b>"), ("case", "{state}"), ("state", "Còn 3 ngày"))
             .ShouldBe("{case} <b>, {state}: Còn 3 ngày");
 
     [Fact]
@@ -49,10 +49,10 @@ public sealed class MailKindTests
             .Where(property => property.Value.ValueKind == JsonValueKind.Object)
             .Select(property => property.Name)
             .ShouldBe(["tasks"]);
-        Words(typed.Content).Say("tasks", ("count", 3)).ShouldBe("Đồng chí có 3 việc");
-        Words(typed.Content).Say("notices", ("count", 3)).ShouldBe("3 thông báo");
+        Words(typed.Content).Format("tasks", ("count", 3)).ShouldBe("Đồng chí có 3 việc");
+        Words(typed.Content).Format("notices", ("count", 3)).ShouldBe("3 thông báo");
         Words(typed.Content, Language.English)
-            .Say("tasks", ("count", 1))
+            .Format("tasks", ("count", 1))
             .ShouldBe("1 task is waiting for you", "nobody has said anything about the English");
     }
 
@@ -65,14 +65,14 @@ public sealed class MailKindTests
             ]);
         Typed(("footer", " ")).Errors.ShouldBe(["footer: Dòng cuối thư: chưa có chữ nào."]);
         Mails
-            .Fault(
+            .FindContentError(
                 "morning",
                 JsonNode.Parse("""{"tasks":{"vi":"{subject}"}}""")!.Deserialize<JsonElement>(),
                 Office.AsDelivered
             )
             .ShouldNotBeNull();
         Mails
-            .Fault(
+            .FindContentError(
                 "restricted",
                 JsonNode.Parse("""{"subject":{"vi":"{case}"}}""")!.Deserialize<JsonElement>(),
                 Office.AsDelivered

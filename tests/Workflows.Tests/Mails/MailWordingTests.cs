@@ -209,7 +209,7 @@ public sealed class MailWordingTests
     {
         var mail = Office.AsDelivered.Shipped.Mails[text.Split('.')[0]];
         var id = text.Split('.')[1];
-        new MailWords(mail, null, Language.Vietnamese).Say(id, [.. Values, ("count", count)]).ShouldBe(vietnamese);
-        new MailWords(mail, null, Language.English).Say(id, [.. Values, ("count", count)]).ShouldBe(english);
+        new MailWords(mail, null, Language.Vietnamese).Format(id, [.. Values, ("count", count)]).ShouldBe(vietnamese);
+        new MailWords(mail, null, Language.English).Format(id, [.. Values, ("count", count)]).ShouldBe(english);
     }
 }

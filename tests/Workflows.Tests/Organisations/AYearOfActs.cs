@@ -88,7 +88,7 @@ internal sealed class AYearOfActs
     /// <summary>The members who are not counted by exactly one cell on some date.</summary>
     public IEnumerable<string> Uncounted() =>
         from history in histories
-        let day = Counted.FirstDayWithout(history, Directory, now)
+        let day = Counted.FirstDayWithoutCell(history, Directory, now)
         where day is not null
         select $"{history[0].Person} on {day:yyyy-MM-dd}: {string.Join("; ", history.Select(row => $"{row.Cause} {row.Record.State}@{row.Cell} {row.ValidFrom:MM-dd}–{row.ValidTo:MM-dd}"))}";
 
@@ -154,13 +154,13 @@ internal sealed class AYearOfActs
         var effect = drawn(history[0].Person);
         if (
             MemberHistory.AsOf(history, now.Day, now) is not { } record
-            || effect.MayApply(record) is not null
+            || effect.FindRefusal(record) is not null
             || MemberActs.FaultOfCellChange(effect, record, effect.Apply(record), Directory, now.Day) is not null
         )
             return false;
-        if (MemberHistory.AsOf(history, effect.From, now) is not { } then || effect.MayApply(then) is not null)
+        if (MemberHistory.AsOf(history, effect.From, now) is not { } then || effect.FindRefusal(then) is not null)
             return false;
-        history.AddRange(MemberHistory.Change(history, effect, now, effect.GetType().Name));
+        history.AddRange(MemberHistory.BuildEffectRows(history, effect, now, effect.GetType().Name));
         return true;
     }
 
@@ -206,7 +206,7 @@ internal sealed class AYearOfActs
                 && !MemberStates.HasEnded(record.State)
             )
                 history.AddRange(
-                    MemberHistory.Edit(history, record, record with { Cell = to }, act.Since, now, "merged")
+                    MemberHistory.BuildEditRows(history, record, record with { Cell = to }, act.Since, now, "merged")
                 );
         return true;
     }

@@ -17,16 +17,16 @@ public sealed class CountedTests
     [Fact]
     public void A_member_who_changes_cell_is_counted_on_every_day()
     {
-        Counted.FirstDayWithout([Row(6, Joined)], ATree.Directory(), Now).ShouldBeNull();
+        Counted.FirstDayWithoutCell([Row(6, Joined)], ATree.Directory(), Now).ShouldBeNull();
         Counted
-            .FirstDayWithout([Row(6, Joined, new(2027, 3, 1)), Row(7, new(2027, 3, 2))], ATree.Directory(), Now)
+            .FirstDayWithoutCell([Row(6, Joined, new(2027, 3, 1)), Row(7, new(2027, 3, 2))], ATree.Directory(), Now)
             .ShouldBeNull();
     }
 
     [Fact]
     public void A_gap_between_two_cells_is_found() =>
         Counted
-            .FirstDayWithout([Row(6, Joined, new(2027, 3, 1)), Row(7, new(2027, 3, 4))], ATree.Directory(), Now)
+            .FirstDayWithoutCell([Row(6, Joined, new(2027, 3, 1)), Row(7, new(2027, 3, 4))], ATree.Directory(), Now)
             .ShouldBe(new DateOnly(2027, 3, 2));
 
     [Fact]
@@ -36,8 +36,8 @@ public sealed class CountedTests
         var ended = directory.With(
             new TreeChange([directory.Get(ATree.Id(6)) with { Dissolved = new(2027, 1, 31) }], [], [])
         );
-        Counted.FirstDayWithout([Row(6, Joined)], ended, Now).ShouldBe(new DateOnly(2027, 2, 1));
-        Counted.FirstDayWithout([Row(6, Joined, new(2027, 1, 31)), Row(7, new(2027, 2, 1))], ended, Now).ShouldBeNull();
-        Counted.FirstDayWithout([Row(3, Joined)], directory, Now).ShouldNotBeNull();
+        Counted.FirstDayWithoutCell([Row(6, Joined)], ended, Now).ShouldBe(new DateOnly(2027, 2, 1));
+        Counted.FirstDayWithoutCell([Row(6, Joined, new(2027, 1, 31)), Row(7, new(2027, 2, 1))], ended, Now).ShouldBeNull();
+        Counted.FirstDayWithoutCell([Row(3, Joined)], directory, Now).ShouldNotBeNull();
     }
 }

@@ -134,7 +134,7 @@ public sealed class DisciplineCompetenceTests
     )
     {
         var found = Of(6, target, "own", AfterReform)
-            .After(new LastBallot(form, Id(6), Bodies.CellMeeting, IsDecided: false));
+            .AfterBallot(new LastBallot(form, Id(6), Bodies.CellMeeting, IsDecided: false));
         (found.Proposer?.Value, found.ProposerBody, found.Decider.Value, found.DeciderBody).ShouldBe(
             (proposer, proposing, decider, deciding)
         );
@@ -144,9 +144,9 @@ public sealed class DisciplineCompetenceTests
     public void A_matter_stays_with_the_highest_body_or_the_body_that_decided_it()
     {
         var found = Of(6, "member", "own", AfterReform);
-        found.After(new LastBallot(null, Id(1), Bodies.StandingCommittee, IsDecided: false)).Decider.ShouldBe(Id(1));
+        found.AfterBallot(new LastBallot(null, Id(1), Bodies.StandingCommittee, IsDecided: false)).Decider.ShouldBe(Id(1));
         found
-            .After(new LastBallot("warning", Id(6), Bodies.CellMeeting, IsDecided: true))
+            .AfterBallot(new LastBallot("warning", Id(6), Bodies.CellMeeting, IsDecided: true))
             .DeciderBody.ShouldBe(Bodies.CellMeeting, "what is decided stays where it was decided");
     }
 
@@ -178,13 +178,13 @@ public sealed class DisciplineCompetenceTests
     [Fact]
     public void A_body_that_may_annul_hears_the_appeal_and_refers_a_heavier_sanction_upwards()
     {
-        var found = table.For("discipline-appeal", Id(6), AfterReform, tree, CompetenceTargets.IsUsual, term =>
+        var found = table.For("discipline-appeal", Id(6), AfterReform, tree, CompetenceTargets.IsDefault, term =>
             term == "level" ? Value.Of("cell") : Value.Empty
         );
 
         (found.Decider, found.DeciderBody).ShouldBe((Id(2), Bodies.InspectionCommission));
         found
-            .After(new LastBallot("removal", Id(2), Bodies.InspectionCommission, IsDecided: false))
+            .AfterBallot(new LastBallot("removal", Id(2), Bodies.InspectionCommission, IsDecided: false))
             .DeciderBody.ShouldBe(Bodies.FullCommittee);
     }
 

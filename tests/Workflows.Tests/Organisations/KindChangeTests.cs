@@ -26,7 +26,7 @@ public sealed class KindChangeTests
         (police.KindAt(Changed.AddDays(-1)), police.KindAt(Changed), police.Kind).ShouldBe(
             (OrganisationKinds.Army, OrganisationKinds.Police, OrganisationKinds.Police)
         );
-        police.MarksAt(Changed.AddDays(-1)).ShouldBeEmpty("what it was is no mark");
+        police.FlagsAt(Changed.AddDays(-1)).ShouldBeEmpty("what it was is no mark");
 
         var later = Edit(police, null, Today).Organisations.Single();
         (later.KindAt(Changed.AddDays(-1)), later.KindAt(Changed), later.KindAt(Today)).ShouldBe(
@@ -53,7 +53,7 @@ public sealed class KindChangeTests
     [Fact]
     public void An_import_changes_the_kind_from_the_date_of_the_list()
     {
-        var followed = new ListedOrganisation(Army.Code, false, Army.Name, null, Kind: OrganisationKinds.Police).Follow(
+        var followed = new ListedOrganisation(Army.Code, false, Army.Name, null, Kind: OrganisationKinds.Police).ApplyTo(
             Army,
             null,
             Changed,

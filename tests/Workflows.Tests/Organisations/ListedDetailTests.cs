@@ -28,7 +28,7 @@ public sealed class ListedDetailTests
     {
         MemberRow[] rows = [new(Member, Day, null, new(1), "first")];
         var changed = Compare(MemberDetails.Religion, "Không").Followed;
-        rows = [.. rows, .. FollowedHistory.Follow(rows, Member, changed, Day, new(2), "second")];
+        rows = [.. rows, .. FollowedHistory.ApplyFrom(rows, Member, changed, Day, new(2), "second")];
         var (undone, _) = MemberUndo.BuildRows(
             rows,
             new HashSet<string> { "second" },
@@ -42,6 +42,6 @@ public sealed class ListedDetailTests
     private static Compared Compare(string detail, string value)
     {
         var line = new ListedMember(Member.Name, null, [], Details: DetailValues.From([new(detail, value)]));
-        return LineComparison.Compare(line, personal: false, new(Member), openCase: null, _ => "", probation: 12);
+        return LineComparison.Compare(line, hasPersonalId: false, new(Member), openCase: null, _ => "", probationMonths: 12);
     }
 }

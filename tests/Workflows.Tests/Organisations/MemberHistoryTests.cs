@@ -30,7 +30,7 @@ public class MemberHistoryTests
     }
 
     private static void Add(List<MemberRow> rows, MemberEffect effect, Instant at) =>
-        rows.AddRange(MemberHistory.Change(rows, effect, at, effect.GetType().Name));
+        rows.AddRange(MemberHistory.BuildEffectRows(rows, effect, at, effect.GetType().Name));
 
     [Theory]
     [InlineData(null, "Nguyễn Thị Lân")]
@@ -41,9 +41,9 @@ public class MemberHistoryTests
         MemberRow[] rows = [new(Someone, new(2025, 7, 1), null, At(2025, 7, 1), "import")];
         DateOnly? from = fromDay is { } day ? new(2026, 1, day) : null;
         var renamed = Someone with { Name = "Nguyễn Thị Lân" };
-        var added = MemberHistory.Edit(rows, Someone, renamed, from, At(2026, 2, 1), "act 1");
+        var added = MemberHistory.BuildEditRows(rows, Someone, renamed, from, At(2026, 2, 1), "act 1");
 
-        var correction = NameCorrections.Since([.. rows, .. added], At(2026, 1, 5), isByCase: _ => false);
+        var correction = NameCorrections.FindCorrectionSince([.. rows, .. added], At(2026, 1, 5), isByCase: _ => false);
 
         (correction?.Record.Name).ShouldBe(corrected);
     }
@@ -188,10 +188,10 @@ public class MemberHistoryTests
                 new BecameProbationary(new(2026, 3, 26), new(2027, 3, 26), Id(6)).Apply(official)
             )
             .Message.ShouldContain("Đảng viên chính thức");
-        new StruckOffProbationary(new(2026, 3, 26), "8").MayApply(official).ShouldNotBeNull();
-        new HelperAssigned(Someone.Id, new(2026, 1, 5)).MayApply(Someone).ShouldNotBeNull();
+        new StruckOffProbationary(new(2026, 3, 26), "8").FindRefusal(official).ShouldNotBeNull();
+        new HelperAssigned(Someone.Id, new(2026, 1, 5)).FindRefusal(Someone).ShouldNotBeNull();
         Should.Throw<InvalidOperationException>(() =>
-            MemberHistory.Change([], new ReturnedToSympathiser(new(2026, 1, 5)), At(2026, 1, 5), "nobody")
+            MemberHistory.BuildEffectRows([], new ReturnedToSympathiser(new(2026, 1, 5)), At(2026, 1, 5), "nobody")
         );
     }
 
@@ -203,8 +203,8 @@ public class MemberHistoryTests
         new ReturnedToSympathiser(new(2026, 3, 1), "keep").Apply(applicant).State.ShouldBe(MemberStates.Sympathiser);
         var off = new ReturnedToSympathiser(new(2026, 3, 1), "remove").Apply(applicant);
         off.State.ShouldBe(MemberStates.Out);
-        new PersonBecameApplicant(new(2027, 3, 1), Id(6)).MayApply(off).ShouldBeNull();
-        new ReturnedToSympathiser(new(2026, 3, 1), "perhaps").MayApply(applicant).ShouldNotBeNull();
+        new PersonBecameApplicant(new(2027, 3, 1), Id(6)).FindRefusal(off).ShouldBeNull();
+        new ReturnedToSympathiser(new(2026, 3, 1), "perhaps").FindRefusal(applicant).ShouldNotBeNull();
     }
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class MemberRulesTests
     {
         var listed = new ListedMember("An", null, [], OfficialDate: new(Day(2020)));
 
-        listed.Follow(Valid with { VotingFrom = Day(1992) }, Valid.Cell, 12).VotingFrom.ShouldBe(Day(2020));
+        listed.ApplyTo(Valid with { VotingFrom = Day(1992) }, Valid.Cell, 12).VotingFrom.ShouldBe(Day(2020));
     }
 
     [Theory]

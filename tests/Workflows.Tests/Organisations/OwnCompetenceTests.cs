@@ -17,21 +17,21 @@ public sealed class OwnCompetenceTests
     private static readonly DateOnly NewYear = new(2027, 1, 1);
 
     private static OverrideContext Look(OverrideSet? layer = null) =>
-        new(Files, layer ?? OverrideSet.Empty, Files.Rules, Files.Competence.Over(layer ?? OverrideSet.Empty), NewYear);
+        new(Files, layer ?? OverrideSet.Empty, Files.Rules, Files.Competence.ApplyOverrides(layer ?? OverrideSet.Empty), NewYear);
 
     private static JsonElement Now(string matter, DateOnly on) => Look().Find(Kind, matter)!.On(on)!.Content;
 
     [Fact]
     public void A_row_is_described_with_its_bodies_thresholds_conditions_date_and_legal_basis()
     {
-        var rows = Kind.Words("admission", Now("admission", BeforeReform), Look()).Vi.Split('\n');
+        var rows = Kind.DescribeContent("admission", Now("admission", BeforeReform), Look()).Vi.Split('\n');
         // 294-QĐ/TW, 4.3.2c puts a row for committees directly under the province before this one
         rows[2]
             .ShouldBe(
                 "3. Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở và cấp trên trực tiếp: có ban thường vụ."
                     + " Từ 08/04/2026. Căn cứ: Quy định số 294-QĐ/TW, ngày 26-5-2025 của Ban Chấp hành Trung ương, điểm 4.3.2b."
             );
-        Kind.Words("member-discipline", Now("member-discipline", AfterReform), Look())
+        Kind.DescribeContent("member-discipline", Now("member-discipline", AfterReform), Look())
             .Vi.ShouldContain(
                 "Hội nghị chi bộ (trên 1/2) quyết định cảnh cáo, khiển trách và đề nghị khai trừ, cách chức"
             );
@@ -57,7 +57,7 @@ public sealed class OwnCompetenceTests
         foreach (var stretch in thing.Laid)
             JsonElement
                 .DeepEquals(
-                    Read(thing.Key, stretch.Content, Kind.Fill(thing.Key, stretch.Content, Look())),
+                    Read(thing.Key, stretch.Content, Kind.BuildInitialValues(thing.Key, stretch.Content, Look())),
                     stretch.Content
                 )
                 .ShouldBeTrue($"{thing.Key} from {stretch.From}");
@@ -66,7 +66,7 @@ public sealed class OwnCompetenceTests
     [Fact]
     public void An_override_applies_from_its_start_date_and_only_to_its_matter()
     {
-        var form = Kind.Fill("admission", Now("admission", NewYear), Look());
+        var form = Kind.BuildInitialValues("admission", Now("admission", NewYear), Look());
         var first = form["rows"]![0]!;
         first["bodies"]![0]!["body"] = "full-committee";
         first["bodies"]![0]!["rule"] = "vote.full-committee";
@@ -81,7 +81,7 @@ public sealed class OwnCompetenceTests
                 Read("admission", Now("admission", NewYear), form)
             )
         );
-        var table = Files.Competence.Over(layer);
+        var table = Files.Competence.ApplyOverrides(layer);
         var tree = ATree.Directory();
         table.For("admission", Id(6), NewYear.AddDays(-1), tree).DeciderBody.ShouldBe("standing-committee");
         var found = table.For("admission", Id(6), NewYear, tree);
@@ -96,11 +96,11 @@ public sealed class OwnCompetenceTests
     public void Rows_can_be_reordered_in_the_form()
     {
         var now = Now("commendation", NewYear);
-        var form = Kind.Fill("commendation", now, Look());
+        var form = Kind.BuildInitialValues("commendation", now, Look());
         var rows = form["rows"]!.AsArray();
         // the row for everybody else comes first
         rows[^1]!["place"] = 1;
-        Kind.Words("commendation", Read("commendation", now, form), Look())
+        Kind.DescribeContent("commendation", Read("commendation", now, form), Look())
             .Vi.Split('\n')[0]
             .ShouldStartWith("1. Ban thường vụ cấp cơ sở quyết định");
     }
@@ -109,7 +109,7 @@ public sealed class OwnCompetenceTests
     public void A_grade_that_no_body_may_decide_is_refused_at_its_row()
     {
         var now = Now("member-discipline", NewYear);
-        var form = Kind.Fill("member-discipline", now, Look());
+        var form = Kind.BuildInitialValues("member-discipline", now, Look());
         var row = form["rows"]!.AsArray().Index().First(indexed => indexed.Item!["bodies"]!.AsArray().Count > 1);
         foreach (var body in row.Item!["bodies"]!.AsArray())
         {
@@ -134,12 +134,12 @@ public sealed class OwnCompetenceTests
         "Dòng 1: không có tỷ lệ biểu quyết “vote.nowhere”."
     )]
     public void Imported_rows_are_validated_too(string content, string message) =>
-        Kind.Fault("admission", JsonElement.Parse(content), Look())!.Vi.ShouldBe(message);
+        Kind.FindContentError("admission", JsonElement.Parse(content), Look())!.Vi.ShouldBe(message);
 
     private static JsonElement Read(string matter, JsonElement now, JsonObject form)
     {
         var read = StandaloneForm.Read(
-            Kind.Form(matter, now, Look()),
+            Kind.BuildForm(matter, now, Look()),
             JsonSerializer.SerializeToElement(form),
             NewYear
         );

@@ -64,7 +64,7 @@ public sealed class PostBookTests
     [Fact]
     public void A_custom_post_has_holders_and_deputies_like_any_other()
     {
-        var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda)));
+        var known = PostBook.Shipped.ApplyOverrides(Entered((Deputy, DeputyOfPropaganda)));
         Position held = Post(50, 150, 3, Deputy),
             officer = Post(51, 151, 3, Roles.PropagandaOfficer);
         OrganisationDirectory Tree(params Absence[] absences) =>
@@ -85,7 +85,7 @@ public sealed class PostBookTests
     public void A_renamed_post_keeps_its_id_and_holders()
     {
         var clerk = Roles.Shipped.Find(Roles.Clerk)! with { Vi = "Văn thư – lưu trữ" };
-        var known = PostBook.Shipped.Over(Entered((Roles.Clerk, clerk)));
+        var known = PostBook.Shipped.ApplyOverrides(Entered((Roles.Clerk, clerk)));
         known.Roles.NameOf(Roles.Clerk).ShouldBe("Văn thư – lưu trữ");
         known.Roles.All.ShouldBe(Roles.Shipped.All);
         new OrganisationDirectory(1, Units, Posts, [], [], known)
@@ -97,7 +97,7 @@ public sealed class PostBookTests
     [Fact]
     public void A_removed_custom_post_is_no_longer_offered_but_keeps_its_name()
     {
-        var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda), (Deputy, null)));
+        var known = PostBook.Shipped.ApplyOverrides(Entered((Deputy, DeputyOfPropaganda), (Deputy, null)));
         known.Roles.ListForType(OrganisationTypes.GrassrootsCommittee).ShouldNotContain(Deputy);
         known.Roles.NameOf(Deputy).ShouldBe("Phó ban tuyên giáo");
     }
@@ -105,7 +105,7 @@ public sealed class PostBookTests
     [Fact]
     public void A_custom_post_passes_the_checks_and_has_a_holder_in_the_simulator()
     {
-        var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda)));
+        var known = PostBook.Shipped.ApplyOverrides(Entered((Deputy, DeputyOfPropaganda)));
         var admission = Path.Combine(
             Path.GetDirectoryName(RulesFile("competence.json"))!,
             "..",

@@ -22,7 +22,7 @@ internal static class Office
     public static OverrideContext Look(string today, params IEnumerable<OverrideEntry> entries)
     {
         var layer = OverrideSet.Empty.With(entries);
-        return new(Files, layer, Files.Rules.Over(layer), Files.Competence.Over(layer), Day(today));
+        return new(Files, layer, Files.Rules.WithOverrides(layer), Files.Competence.ApplyOverrides(layer), Day(today));
     }
 
     /// <summary>An office with the shipped procedures and no overrides.</summary>
@@ -40,11 +40,11 @@ internal static class Office
     )
     {
         var now = look.Find(Rules, rule)!.On(Day(from))!.Content;
-        var form = Rules.Fill(rule, now, look);
+        var form = Rules.BuildInitialValues(rule, now, look);
         foreach (var (field, value) in typed)
             form[field] = JsonSerializer.SerializeToNode(value);
         var read = StandaloneForm.Read(
-            Rules.Form(rule, now, look),
+            Rules.BuildForm(rule, now, look),
             JsonSerializer.SerializeToElement(form),
             look.Today
         );

@@ -71,7 +71,7 @@ public sealed class OverrideFileTests
         line.Content!.Value.GetProperty("vi")
             .GetString()
             .ShouldBe(
-                OverrideKinds.Find("template")!.Shipped(Files)["ballot"][0].Content.GetProperty("vi").GetString()
+                OverrideKinds.Find("template")!.ReadShippedItems(Files)["ballot"][0].Content.GetProperty("vi").GetString()
             );
     }
 

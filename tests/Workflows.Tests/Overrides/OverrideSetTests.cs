@@ -32,7 +32,7 @@ public sealed class OverrideSetTests
         var layer = OverrideSet.Empty.With(Entry(1, "01-03-2026", A)).With(Entry(2, "01-03-2026", B));
         ContentOn(layer, "01-03-2026").ShouldBe("b");
         layer.Entries.Length.ShouldBe(2);
-        layer.Standing("template", "ballot").Length.ShouldBe(1);
+        layer.CurrentEntriesOf("template", "ballot").Length.ShouldBe(1);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class OverrideSetTests
         ContentOn(layer, "31-03-2026").ShouldBe("b");
         ContentOn(layer, "01-04-2026").ShouldBe("a");
         ContentPeriod
-            .Lay([], layer.Standing("template", "ballot"))
+            .ApplyOverrides([], layer.CurrentEntriesOf("template", "ballot"))
             .Select(stretch => (stretch.From, stretch.To))
             .ShouldBe([
                 (Day("01-01-2026"), Day("28-02-2026")),
@@ -63,7 +63,7 @@ public sealed class OverrideSetTests
     public void The_history_shows_an_override_between_the_shipped_periods()
     {
         ContentPeriod[] shipped = [new(Day("01-01-2020"), null, A), new(Day("01-01-2027"), null, A)];
-        var laid = ContentPeriod.Lay([.. shipped], [Entry(1, "01-09-2026", B, "31-12-2026")]);
+        var laid = ContentPeriod.ApplyOverrides([.. shipped], [Entry(1, "01-09-2026", B, "31-12-2026")]);
         laid.Select(stretch => (stretch.From, stretch.To, stretch.Content.GetString(), stretch.Entry?.Number))
             .ShouldBe([
                 (Day("01-01-2020"), Day("31-08-2026"), "a", null),
@@ -84,7 +84,7 @@ public sealed class OverrideSetTests
                 Change(Look("01-08-2026"), "vote.cell.admit", "01-09-2026", ("part", 3), ("whole", 4))
             )
         );
-        look.Find(Office.Rules, "vote.cell.admit")!.ChangedByBoth(look.Today).ShouldBeFalse();
+        look.Find(Office.Rules, "vote.cell.admit")!.HasShippedChangedSinceOverride(look.Today).ShouldBeFalse();
 
         var newer = new Shipped(
             new Dictionary<string, string>
@@ -100,16 +100,16 @@ public sealed class OverrideSetTests
             }
         );
         var after = OverridableItem.Find(Office.Rules, "vote.cell.admit", newer, look.Layer)!;
-        after.ChangedByBoth(look.Today).ShouldBeTrue();
+        after.HasShippedChangedSinceOverride(look.Today).ShouldBeTrue();
         after.On(look.Today)!.Entry!.Number.ShouldBe(1);
         OverridableItem
-            .Remembered(after.Own(look.Today)!)
+            .ReadShippedAtEntry(after.FindActiveOverride(look.Today)!)
             .Select(version => version.Content.GetProperty("vi").GetString())
             .Distinct() // the versions before, under and after 06-HD/TW, 3.6b say the same
             .ShouldHaveSingleItem()
             .ShouldStartWith("Kết nạp: ít nhất 2/3");
 
         var kept = look.Layer.With(look.Layer.Entries[0] with { Number = 2, Over = after.ShippedAsJson });
-        OverridableItem.Find(Office.Rules, "vote.cell.admit", newer, kept)!.ChangedByBoth(look.Today).ShouldBeFalse();
+        OverridableItem.Find(Office.Rules, "vote.cell.admit", newer, kept)!.HasShippedChangedSinceOverride(look.Today).ShouldBeFalse();
     }
 }

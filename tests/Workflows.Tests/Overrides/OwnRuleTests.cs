@@ -117,7 +117,7 @@ public sealed class OwnRuleTests
             new(look.Rules, look.Competence)
         );
         string[] Steps(string rule) =>
-            [.. Office.Rules.UsedIn(drawing, rule).Select(use => use.Node).OfType<string>().Distinct()];
+            [.. Office.Rules.FindUsages(drawing, rule).Select(use => use.Node).OfType<string>().Distinct()];
         Steps(Admit).ShouldNotBeEmpty();
         // the vote base is used through the threshold, and the standing committee's threshold through the competence table
         Steps("vote.base.cell").ShouldContain(Steps(Admit)[0]);

@@ -26,7 +26,7 @@ public sealed class TranslationsTests
 
         OverridableItem
             .Find(Office.Rules, Rule, newer, context.Layer)!
-            .ChangedByBoth(context.Today)
+            .HasShippedChangedSinceOverride(context.Today)
             .ShouldBe(needsReview);
     }
 }

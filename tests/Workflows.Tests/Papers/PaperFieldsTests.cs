@@ -22,11 +22,11 @@ public sealed class PaperFieldsTests
         foreach (var field in PaperFields.Build([(definition, paper)], Scenarios.Shipped.Tables.Rules))
         {
             PaperWords
-                .Knows(definition, paper, new TemplatePlace(field.Path, [], !field.Columns.IsEmpty))
+                .IsKnownPath(definition, paper, new TemplatePlace(field.Path, [], !field.Columns.IsEmpty))
                 .ShouldBeTrue($"{paper.Code}: {field.Path}");
             foreach (var column in field.Columns)
                 PaperWords
-                    .Knows(definition, paper, new TemplatePlace(column.Path, [field.Path]))
+                    .IsKnownPath(definition, paper, new TemplatePlace(column.Path, [field.Path]))
                     .ShouldBeTrue($"{paper.Code}: {field.Path} › {column.Path}");
         }
     }
@@ -37,7 +37,7 @@ public sealed class PaperFieldsTests
     {
         var definition = Scenarios.Shipped.Definitions.Single(shipped => shipped.Id == procedure);
         var missing =
-            from papers in definition.Papers.GroupBy(paper => paper.Template ?? TemplateTexts.Plain)
+            from papers in definition.Papers.GroupBy(paper => paper.Template ?? TemplateTexts.DefaultTemplate)
             let offered = PaperFields
                 .Build([.. papers.Select(paper => (definition, paper))], Scenarios.Shipped.Tables.Rules)
                 .Select(field => field.Path)

@@ -52,7 +52,7 @@ public sealed class PaperIdentityTests
         var ofCells = new Regex("""(?<=number-minutes\.cell".*?"on": )false""", RegexOptions.Singleline);
         var rules = RuleBook.Load([ofCells.Replace(shipped, "true", count: 1)]);
 
-        PaperIdentity.TakesNumber(series, rules, new(2026, 3, 2)).ShouldBe(takes);
+        PaperIdentity.HasRoomForNumber(series, rules, new(2026, 3, 2)).ShouldBe(takes);
     }
 
     [Theory]

@@ -63,21 +63,21 @@ public class PaperLedgerTests
     {
         var book = Of(before: 0, (28, PaperState.Issued));
         Gaps(book).ShouldBe("01–27");
-        book.BeginsAfter(27).ShouldBeNull();
-        book.BeginsAfter(28).ShouldNotBeNull();
+        book.CheckCanBeginAfter(27).ShouldBeNull();
+        book.CheckCanBeginAfter(28).ShouldNotBeNull();
     }
 
     [Fact]
     public void A_book_closes_only_without_gaps_and_after_the_next_one_opens()
     {
-        Of(before: 0, (1, PaperState.Issued)).Closes(Today, isOpen: true)!.Code.ShouldBe("book-in-use");
+        Of(before: 0, (1, PaperState.Issued)).CheckCanClose(Today, isInUse: true)!.Code.ShouldBe("book-in-use");
         Of(before: 0, (1, PaperState.Issued), (3, PaperState.Issued))
-            .Closes(Today, isOpen: false)!
+            .CheckCanClose(Today, isInUse: false)!
             .Sentence.Vi.ShouldBe("Còn số chưa rõ: 02. Đề nghị ghi rõ từng số rồi khóa sổ.");
-        Of(before: 0, Held(1, Today)).Closes(Today, isOpen: false)!.Sentence.Vi.ShouldBe("Còn số đang giữ chỗ: 01.");
-        Of(before: 0, (1, PaperState.Issued)).Closes(Today, isOpen: false).ShouldBeNull();
+        Of(before: 0, Held(1, Today)).CheckCanClose(Today, isInUse: false)!.Sentence.Vi.ShouldBe("Còn số đang giữ chỗ: 01.");
+        Of(before: 0, (1, PaperState.Issued)).CheckCanClose(Today, isInUse: false).ShouldBeNull();
         new PaperLedger(Book, 0, Today, [])
-            .Notes([new(1)], PaperState.Outside, isSure: false)!
+            .CheckCanRecord([new(1)], PaperState.Outside, isConfirmed: false)!
             .Sentence.Vi.ShouldBe("Sổ này đã khóa ngày 17/12/2026, không ghi thêm được.");
     }
 
@@ -88,7 +88,7 @@ public class PaperLedgerTests
             .Range(1, 37)
             .Select(serial => Booked(serial, serial is 14 or 19 ? PaperState.Cancelled : PaperState.Issued));
         new PaperLedger(Book, 0, null, [.. numbers])
-            .InAll()
+            .Summarize()
             .Vi.ShouldBe("Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19.");
     }
 
@@ -110,8 +110,8 @@ public class PaperLedgerTests
                 },
             ]
         );
-        book.OutOfOrder(book.Find(new(29))!)!.Vi.ShouldBe("Số 29 ghi ngày 12-3, trước số 28 (15-3).");
-        book.OutOfOrder(book.Find(new(28))!).ShouldBeNull();
+        book.FindDateOrderWarning(book.Find(new(29))!)!.Vi.ShouldBe("Số 29 ghi ngày 12-3, trước số 28 (15-3).");
+        book.FindDateOrderWarning(book.Find(new(28))!).ShouldBeNull();
     }
 
     [Theory]
@@ -132,7 +132,7 @@ public class PaperLedgerTests
     private static string Gaps(PaperLedger book) => NumberRange.Written(book.Gaps(Today));
 
     private static string Refuses(PaperLedger book, string typed) =>
-        book.Notes(BookNumber.Read(typed, Book.Series), PaperState.Outside, isSure: false)?.Sentence.Vi ?? "";
+        book.CheckCanRecord(BookNumber.Read(typed, Book.Series), PaperState.Outside, isConfirmed: false)?.Sentence.Vi ?? "";
 
     private static PaperLedger Of(int before, params (int Serial, PaperState State)[] numbers) =>
         Of(before, [.. numbers.Select(number => Booked(number.Serial, number.State))]);
@@ -140,7 +140,7 @@ public class PaperLedgerTests
     private static PaperLedger Of(int before, params BookedNumber[] numbers) => new(Book, before, null, [.. numbers]);
 
     private static BookedNumber Booked(int serial, PaperState state, string? of = "quyết định") =>
-        new(PaperNumbers.Written(serial, Book.Series), serial, state, Today, of is null ? null : new(of));
+        new(PaperNumbers.Format(serial, Book.Series), serial, state, Today, of is null ? null : new(of));
 
     private static BookedNumber Held(int serial, DateOnly until) =>
         Booked(serial, PaperState.Held) with

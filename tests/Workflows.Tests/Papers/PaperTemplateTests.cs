@@ -5,7 +5,7 @@ namespace Procedures.Workflows.Tests.Papers;
 public sealed class PaperTemplateTests
 {
     private static IEnumerable<string> Faults(string text) =>
-        PaperTemplate.Read(text).Faults.Concat(TemplateHtml.Faults(text)).Select(fault => fault.Sentence.Vi);
+        PaperTemplate.Read(text).Faults.Concat(TemplateHtml.FindFaults(text)).Select(fault => fault.Sentence.Vi);
 
     [Fact]
     public void A_place_knows_which_values_it_needs_to_be_printed()
@@ -85,9 +85,9 @@ public sealed class PaperTemplateTests
             },
             System.Collections.Immutable.ImmutableDictionary<string, string>.Empty
         );
-        texts.Fault("a").ShouldBeNull();
-        texts.Fault("_c")!.Sentence.Vi.ShouldContain("nằm trong chính nó");
-        texts.Fault("e")!.Sentence.Vi.ShouldContain("không có phần chung “_nobody”");
-        texts.With("_b", "<p>{{#if x}}</p>").Fault("a")!.Sentence.Vi.ShouldContain("phần chung “_b” có lỗi");
+        texts.FindFault("a").ShouldBeNull();
+        texts.FindFault("_c")!.Sentence.Vi.ShouldContain("nằm trong chính nó");
+        texts.FindFault("e")!.Sentence.Vi.ShouldContain("không có phần chung “_nobody”");
+        texts.With("_b", "<p>{{#if x}}</p>").FindFault("a")!.Sentence.Vi.ShouldContain("phần chung “_b” có lỗi");
     }
 }

@@ -11,5 +11,5 @@ public sealed class RoundedShareTests
     [InlineData(19_999, 40_000, "49,99")]
     [InlineData(29_999, 30_000, "99,99")]
     public void A_share_is_rounded_but_never_up_to_a_threshold_that_it_missed(int part, int whole, string printed) =>
-        Percent.Rounded(part, whole).ShouldBe($"{printed} %");
+        Percent.FormatRounded(part, whole).ShouldBe($"{printed} %");
 }

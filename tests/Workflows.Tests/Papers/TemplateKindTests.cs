@@ -26,7 +26,7 @@ public sealed class TemplateKindTests
         foreach (var (key, stretches) in Office.AsDelivered.Shipped.Read(Templates))
         {
             var filled = JsonSerializer.SerializeToElement(
-                Templates.Fill(key, stretches[0].Content, Office.AsDelivered)
+                Templates.BuildInitialValues(key, stretches[0].Content, Office.AsDelivered)
             );
             Templates
                 .Read(key, filled, stretches[0].Content, Office.AsDelivered)

@@ -40,7 +40,7 @@ public sealed class MergePropertyTests
             foreach (var merge in (WorkflowMerge[])[Merge(origin, edited, origin), Merge(origin, origin, edited)])
             {
                 merge.Conflicts.ShouldBeEmpty($"seed {seed}");
-                var result = merge.Result(_ => MergeSide.Update);
+                var result = merge.Merge(_ => MergeSide.Update);
                 DefinitionChanges.PathsBetween(Document(edited), result).ShouldBeEmpty($"seed {seed}");
                 edits.Made.ShouldAllBe(edit => edit.IsIn(result.Json), $"seed {seed}");
             }
@@ -60,7 +60,7 @@ public sealed class MergePropertyTests
             var merge = Merge(origin, office.Apply(origin, [.. steps[0]], 4), update.Apply(origin, [.. steps[1]], 4));
 
             merge.Conflicts.ShouldBeEmpty($"seed {seed}");
-            var result = merge.Result(_ => MergeSide.Update).Json;
+            var result = merge.Merge(_ => MergeSide.Update).Json;
             office.Made.Concat(update.Made).ShouldAllBe(edit => edit.IsIn(result), $"seed {seed}");
         }
     }
@@ -80,7 +80,7 @@ public sealed class MergePropertyTests
             conflicts += disputed.Length;
 
             var side = seed % 2 == 0 ? MergeSide.Office : MergeSide.Update;
-            var result = merge.Result(_ => side).Json;
+            var result = merge.Merge(_ => side).Json;
 
             var (chosen, other) = side == MergeSide.Office ? (office, update) : (update, office);
             chosen.Made.ShouldAllBe(edit => edit.IsIn(result), $"seed {seed}");

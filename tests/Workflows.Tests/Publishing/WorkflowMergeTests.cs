@@ -32,7 +32,7 @@ public sealed class WorkflowMergeTests
         (conflict.Place.En, conflict.Update.En, conflict.Office.En, conflict.Before?.En).ShouldBe(
             ("Step 1 “Check”: duration", "10 working days", "12 working days", "15 working days")
         );
-        var deadline = Merge.Result(_ => MergeSide.Update).ToDefinition().Step("check").Deadline!;
+        var deadline = Merge.Merge(_ => MergeSide.Update).ToDefinition().Step("check").Deadline!;
         (deadline.Rule, deadline.Lasts.Length, deadline.Remind?.Length).ShouldBe(
             ("sla.admission.sponsor-statements", 0, 1)
         );
@@ -49,7 +49,7 @@ public sealed class WorkflowMergeTests
         var conflict = Merge.Conflicts.ShouldHaveSingleItem();
 
         (first == MergeSide.Office ? conflict.Office : conflict.Update).En.ShouldBe(words);
-        PathOf(Merge.Result(_ => first), steps: 4).ShouldBe(path);
+        PathOf(Merge.Merge(_ => first), steps: 4).ShouldBe(path);
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class WorkflowMergeTests
 
         Merge.Conflicts.ShouldHaveSingleItem().Path.ShouldBe("steps/check/leadsTo/ok");
 
-        PathOf(Merge.Result(_ => MergeSide.Office), steps: 3).ShouldBe("check ours young");
+        PathOf(Merge.Merge(_ => MergeSide.Office), steps: 3).ShouldBe("check ours young");
     }
 
     [Fact]
@@ -73,8 +73,8 @@ public sealed class WorkflowMergeTests
 
         conflict.Update.En.ShouldBe("remove it");
         conflict.Office.En.ShouldContain("Bỏ phiếu kín");
-        Merge.Result(_ => MergeSide.Office).ToDefinition().Nodes.Keys.ShouldContain("vote");
-        Merge.Result(_ => MergeSide.Update).ToDefinition().Nodes.Keys.ShouldNotContain("vote");
+        Merge.Merge(_ => MergeSide.Office).ToDefinition().Nodes.Keys.ShouldContain("vote");
+        Merge.Merge(_ => MergeSide.Update).ToDefinition().Nodes.Keys.ShouldNotContain("vote");
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class WorkflowMergeTests
 
         Merge.Conflicts.ShouldHaveSingleItem().Office.En.ShouldContain("a new connection leads to it");
 
-        var result = Merge.Result(_ => MergeSide.Update);
+        var result = Merge.Merge(_ => MergeSide.Update);
         result.ToDefinition();
         result.Problems.ShouldBeEmpty();
     }
@@ -95,7 +95,7 @@ public sealed class WorkflowMergeTests
     {
         Until(office, "decide", "vote");
         Until(update, "decide", "young");
-        Merge.Result(_ => MergeSide.Update).ToDefinition().Spans[0].Until.ShouldBe(["decide", "vote", "young"]);
+        Merge.Merge(_ => MergeSide.Update).ToDefinition().Spans[0].Until.ShouldBe(["decide", "vote", "young"]);
 
         Until(office, "vote");
         Until(update, "young");

@@ -15,7 +15,7 @@ public sealed class YearsRunningTests
     {
         var rows = Years(2022, 2026).Where(rated => rated.Year != 2024).ToList();
         YearsRunning.Count(rows, null, 2026, Needed).ShouldBe(new(AwardStanding.Incomplete, 2, 2024));
-        rows.Add(new(2024, YearsRunning.Best));
+        rows.Add(new(2024, YearsRunning.BestGrade));
         YearsRunning.Count(rows, null, 2026, Needed).Standing.ShouldBe(AwardStanding.Due);
     }
 
@@ -64,5 +64,5 @@ public sealed class YearsRunningTests
         YearsRunning.Count(Years(from, to), lastAward, to, Needed);
 
     private static IEnumerable<RatedYear> Years(int from, int to) =>
-        Enumerable.Range(from, to - from + 1).Select(year => new RatedYear(year, YearsRunning.Best));
+        Enumerable.Range(from, to - from + 1).Select(year => new RatedYear(year, YearsRunning.BestGrade));
 }

@@ -138,11 +138,11 @@ public sealed class RecordFigureTests
         ];
         var period = FigurePeriod.HalfYear(2027, 1);
         var rules = Shipped.Tables.Rules;
-        var kind = rules.OfficeKind(id, period.Last)!;
+        var kind = rules.FindOfficeKind(id, period.Last)!;
         var counter = new RecordCounter(kind, Province, period, new(1, tree, posts, [], seats), rules);
         return counter.Count(kind.Figures.Single(figure => figure.Measure == measure), records);
     }
 
     private static string Share(RecordCount count) =>
-        $"{count.Number}/{count.Whole} {Percent.FormatInFull(count.Number, count.Whole!.Value)}";
+        $"{count.Number}/{count.Whole} {Percent.FormatWithDecimals(count.Number, count.Whole!.Value)}";
 }

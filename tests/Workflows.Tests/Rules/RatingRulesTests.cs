@@ -36,7 +36,7 @@ public sealed class RatingRulesTests
         quota.Allowed(63).ShouldBe(12);
         (quota with { Of = CapRule.Others }).Allowed(63).ShouldBe(10);
         quota.Allowed(4).ShouldBe(0);
-        quota.Together([4, 30]).ShouldHaveSingleItem();
+        quota.MergeSmallGroups([4, 30]).ShouldHaveSingleItem();
         quota.Allowed(34).ShouldBe(6);
     }
 

@@ -35,7 +35,7 @@ public sealed class RegulationsTests
     {
         var basis = new LegalBasis("Quy định", "A", number, Day(date), null, null);
 
-        var found = Known.Replacing(basis, Day(on));
+        var found = Known.FindReplacement(basis, Day(on));
 
         (found?.AsBasis(null).ToString()).ShouldBe(replacing);
     }
@@ -88,6 +88,6 @@ public sealed class RegulationsTests
             (entry, index) =>
                 new OverrideEntry(index + 1, UploadedEdition.Kind, entry.Key, default, null, entry.Said?.ToJson())
         );
-        return Known.Over(OverrideSet.Empty.With(entries)).InForce(cited.Is, Day(day))?.Number;
+        return Known.WithOverrides(OverrideSet.Empty.With(entries)).FindInForce(cited.IsSameAs, Day(day))?.Number;
     }
 }

@@ -203,10 +203,10 @@ public sealed class ShippedRulesTests
                     && who.ValueKind == JsonValueKind.Object
                     && who.TryGetProperty("rule", out var rule)
                 )
-                    Book.Knows(rule.GetString()!).ShouldBeTrue(rule.GetString());
+                    Book.IsKnown(rule.GetString()!).ShouldBeTrue(rule.GetString());
             if (row.TryGetProperty("bodies", out var bodies))
                 foreach (var named in bodies.EnumerateArray())
-                    Book.Knows(named.GetProperty("rule").GetString()!).ShouldBeTrue(named.GetRawText());
+                    Book.IsKnown(named.GetProperty("rule").GetString()!).ShouldBeTrue(named.GetRawText());
         }
     }
 }

@@ -194,7 +194,7 @@ internal sealed class ACase
             var events = CaseJson.Write(entry.Events).Replace(json, "", StringComparison.Ordinal);
             Entries[index] = entry with { Events = CaseJson.ReadEvents(events) };
         }
-        State = CaseEntry.Fold(Entries);
+        State = CaseEntry.Replay(Entries);
     }
 
     /// <summary>The command is accepted and stored.</summary>
@@ -229,7 +229,7 @@ internal sealed class ACase
         );
         State = CaseJson.ReadState(text);
         CaseJson.Write(State).ShouldBe(text);
-        CaseJson.Write(CaseEntry.Fold(Entries)).ShouldBe(text);
+        CaseJson.Write(CaseEntry.Replay(Entries)).ShouldBe(text);
         return accepted;
     }
 
@@ -372,7 +372,7 @@ internal sealed class ACase
             StaysInsideFact inside => StaysInsideFact.IsTrueOf(Entries[inside.Entry - 1]),
             HistoryFact => Entries.ToImmutableArray(),
             MemberRowsFact => ImmutableArray<MemberRow>.Empty,
-            StateBeforeFact before => CaseEntry.Fold(Entries.Take(before.Event - 1)),
+            StateBeforeFact before => CaseEntry.Replay(Entries.Take(before.Event - 1)),
             NoticeReadersFact => NoticeReaders,
             _ => null,
         };

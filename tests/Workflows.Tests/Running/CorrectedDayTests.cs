@@ -43,7 +43,7 @@ public sealed class CorrectedDayTests
         var @case = Sent("2026-03-04");
         @case.Completes("second", data: """{"day":"2026-03-06"}""");
 
-        @case.Refuses(To("2026-03-07"), CorrectStep.Decides).Errors["day"].Single().En.ShouldContain("06/03/2026");
+        @case.Refuses(To("2026-03-07"), CorrectStep.ChangesOutcomeCode).Errors["day"].Single().En.ShouldContain("06/03/2026");
         @case.Does(To("2026-03-06"));
     }
 
@@ -56,7 +56,7 @@ public sealed class CorrectedDayTests
             ""","deadline":{"rule":"sla.admission.cell-comment","ladder":"ladder.internal"}"""
         );
 
-        @case.Refuses(To("2026-03-09"), CorrectStep.Decides);
+        @case.Refuses(To("2026-03-09"), CorrectStep.ChangesOutcomeCode);
         @case.Does(To("2026-03-10"));
     }
 }

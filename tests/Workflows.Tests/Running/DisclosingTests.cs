@@ -26,7 +26,7 @@ public sealed class DisclosingTests
         Secret(@case).ShouldBe(["names"], "a meeting that was put off discloses nothing");
         @case.Completes("meet", "held");
         Secret(@case).ShouldBeEmpty();
-        @case.Definition.Disclosing(@case.State.Disclosed).ForOutsiders().Nodes.Keys.ShouldContain("names");
+        @case.Definition.WithDisclosedSteps(@case.State.Disclosed).ForOutsiders().Nodes.Keys.ShouldContain("names");
     }
 
     [Fact]
@@ -39,5 +39,5 @@ public sealed class DisclosingTests
     }
 
     private static IEnumerable<string> Secret(ACase @case) =>
-        @case.Definition.Disclosing(@case.State.Disclosed).SecretSteps();
+        @case.Definition.WithDisclosedSteps(@case.State.Disclosed).SecretSteps();
 }

@@ -25,7 +25,7 @@ public sealed class FieldOfOutcomeTests
 
         var offer = @case.Preview("answer", isRaised ? """{"isRaised":true}""" : "{}");
 
-        step.OnlyWith(step.Field("tasks")!).ShouldBe("change");
+        step.OnlyOutcomeAskingFor(step.Field("tasks")!).ShouldBe("change");
         offer.NotAsked.Contains("tasks").ShouldBe(!isRaised);
     }
 }

@@ -177,7 +177,7 @@ public sealed class HearingTests
             .Keys.ShouldBe(["heardOn"]);
         Value
             .GetValue(
-                @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill,
+                @case.Province.PreviewTask(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill,
                 "invitations.forDate"
             )
             .Print()
@@ -231,7 +231,7 @@ public sealed class HearingTests
         @case
             .Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-26", Three))
             .Does("decide", "up", data: """{ "meetingDate": "2026-11-26" }""");
-        var start = @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill;
+        var start = @case.Province.PreviewTask(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill;
         (Value.GetValue(start, "invitations").IsEmpty, Value.GetValue(start, "statement").IsEmpty).ShouldBe(
             (true, true)
         );
@@ -241,7 +241,7 @@ public sealed class HearingTests
     public void The_example_passes_with_every_outcome(string outcome)
     {
         var @case = Opened().On("2026-12-09");
-        var example = @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Examples;
+        var example = @case.Province.PreviewTask(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Examples;
         @case.Does("hearing", outcome, data: example.GetRawText()).OpenSteps.ShouldBe(["decide"]);
     }
 

@@ -77,7 +77,7 @@ public sealed class RecusalTests
 
         var copy = CoveredDuties.MeetingOf(VoteOn(102).State, form, null, null);
 
-        CoveredDuties.Unlisted(copy).GetRawText().ShouldBe(VoteSheetFields.MeetingOf(form).GetRawText());
+        CoveredDuties.WithoutCoveredList(copy).GetRawText().ShouldBe(VoteSheetFields.MeetingOf(form).GetRawText());
     }
 
     [Theory]

@@ -172,8 +172,8 @@ public sealed class ReroutingTests
         var role = @case.Item("a").Assignees[0].Role;
         role.ShouldBe("for:cell-secretary");
         Roles.Shipped.LabelOfHolder(role).Vi.ShouldBe("Bí thư chi bộ");
-        Roles.Shipped.Heads(Roles.CellSecretary, role).ShouldBeTrue();
-        Roles.Shipped.Heads(Roles.InspectionHead, role).ShouldBeFalse();
+        Roles.Shipped.IsHeadOf(Roles.CellSecretary, role).ShouldBeTrue();
+        Roles.Shipped.IsHeadOf(Roles.InspectionHead, role).ShouldBeFalse();
     }
 
     [Theory]

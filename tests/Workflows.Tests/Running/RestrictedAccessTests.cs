@@ -282,7 +282,7 @@ public sealed class RestrictedAccessTests
     {
         var drawn = Review().Read();
         drawn
-            .Showing([.. drawn.Circle!.Sees["register"], "register"])
+            .WithOnlyVisibleSteps([.. drawn.Circle!.Sees["register"], "register"])
             .ForOutsiders()
             .Nodes.Keys.ShouldBe(["start", "decide", "register", "done"], ignoreOrder: true);
     }
@@ -307,7 +307,7 @@ public sealed class RestrictedAccessTests
         string.Join(
             " ",
             @case
-                .State.Circle!.Values.Where(row => row.KnowsAt(@case.Now + after))
+                .State.Circle!.Values.Where(row => row.GrantsAccessAt(@case.Now + after))
                 .Select(row => row.Person is { } person ? person.ToString() : $"commission of {row.Organisation}")
                 .Distinct()
                 .Order(StringComparer.Ordinal)

@@ -53,10 +53,10 @@ public sealed class ScanTests
     {
         var @case = Done();
         new AddScans(new("BB", "vote-1"), ["a"]) { By = Secretary }
-            .FitsIn(@case.State)
+            .RefersOnlyToItemsIn(@case.State)
             .ShouldBeFalse();
         new AddScans(new("2-KNĐ"), ["a"]) { By = Secretary }
-            .FitsIn(@case.State)
+            .RefersOnlyToItemsIn(@case.State)
             .ShouldBeFalse();
         @case.RefusesAt("files", new AddScans(Minutes, []) { By = Secretary }).ShouldContain("30 photos or scans");
         @case

@@ -51,7 +51,7 @@ public sealed class StoredFormatTests
     {
         var stored = JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!;
         var state = CaseJson.ReadState(stored.State.GetRawText());
-        CaseJson.Write(CaseEntry.Fold(stored.Entries)).ShouldBe(CaseJson.Write(state));
+        CaseJson.Write(CaseEntry.Replay(stored.Entries)).ShouldBe(CaseJson.Write(state));
         var end = format switch
         {
             "format-1-discarded" => (CaseStatus.Withdrawn, CaseEnds.Discarded),

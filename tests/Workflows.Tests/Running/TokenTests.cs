@@ -62,7 +62,7 @@ public sealed class TokenTests
             [
                 .. states.SelectMany(state =>
                     space
-                        .After(state, state.Tokens.Select(token => token.Node).ToList().IndexOf(step))
+                        .ResultsOfCompleting(state, state.Tokens.Select(token => token.Node).ToList().IndexOf(step))
                         .Where(next => next.Port == outcome && next.Target == returnTo)
                         .Select(next => next.State)
                 ),

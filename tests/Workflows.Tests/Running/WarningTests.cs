@@ -63,7 +63,7 @@ public sealed class WarningTests
         var item = run.Case!.WorkItemOf("enter")!;
         var typed = JsonElement.Parse($$"""{"tenures":[{"member":5,"firstDay":"{{firstDay}}"}]}""");
 
-        var offer = run.Province.Look(run.Case, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
+        var offer = run.Province.PreviewTask(run.Case, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
 
         offer.Warnings.Length.ShouldBe(warnings);
         offer.Warnings.ShouldAllBe(warning => warning.Vi.Contains("trước ngày sinh"));
@@ -83,7 +83,7 @@ public sealed class WarningTests
         run.Failures.ShouldBeEmpty();
         var item = run.Case!.WorkItemOf("ratification")!;
         var warnings = run
-            .Province.Look(
+            .Province.PreviewTask(
                 run.Case,
                 item.Id,
                 SimulatedProvince.ActorOf(item.Assignees[0]),

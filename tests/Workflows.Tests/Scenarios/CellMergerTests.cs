@@ -155,7 +155,7 @@ public sealed class CellMergerTests
             .Person.ShouldBe(SceneTree.Official(1));
         foreach (var person in province.Simulated.Register.Persons)
             Counted
-                .FirstDayWithout(
+                .FirstDayWithoutCell(
                     province.Simulated.Register.History(person),
                     province.Simulated.Organisations,
                     province.Simulated.Now
@@ -211,7 +211,7 @@ public sealed class CellMergerTests
         var province = FourteenAndNine("cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
         province
-            .Simulated.Look(
+            .Simulated.PreviewTask(
                 merge,
                 merge.WorkItemOf("plan")!.Id,
                 Actor.Clock,
@@ -227,7 +227,7 @@ public sealed class CellMergerTests
         var province = FourteenAndNine("cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
         province
-            .Simulated.Look(merge, merge.WorkItemOf("plan")!.Id, Actor.Clock)
+            .Simulated.PreviewTask(merge, merge.WorkItemOf("plan")!.Id, Actor.Clock)
             .Examples.GetProperty("cells")
             .EnumerateArray()
             .Select(row => row.GetProperty("organisation").GetInt32())
@@ -247,7 +247,7 @@ public sealed class CellMergerTests
     public void A_village_that_would_be_left_without_a_cell_is_named()
     {
         var province = new AProvince("2027-03-01", Twelve, "cell-dissolve");
-        province.Simulated.Register.Note(
+        province.Simulated.Register.AddRecord(
             null,
             SceneTree.Cell,
             new RegisterRecord(
@@ -260,7 +260,7 @@ public sealed class CellMergerTests
         );
         var dissolve = province.Of("cell-dissolve", SceneTree.Cell);
         province
-            .Simulated.Look(
+            .Simulated.PreviewTask(
                 dissolve,
                 dissolve.WorkItemOf("plan")!.Id,
                 Actor.Clock,
@@ -319,7 +319,7 @@ public sealed class CellMergerTests
         var province = new AProvince("2027-03-01", Twelve, "cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
         province.Does(merge, "plan", data: Merging("2027-04-01")).RunsTo(merge, "appraisal");
-        var foreseen = province.Simulated.Look(merge, merge.WorkItemOf("appraisal")!.Id, Actor.Clock).Foreseen;
+        var foreseen = province.Simulated.PreviewTask(merge, merge.WorkItemOf("appraisal")!.Id, Actor.Clock).Foreseen;
         (foreseen.OfType<MovedToCell>().Count(), foreseen.OfType<OrganisationDissolved>().Count()).ShouldBe((22, 2));
         province.MembersOf(SceneTree.Cell, "2027-03-01").ShouldBe(14);
     }

@@ -84,7 +84,7 @@ public sealed class EligibilityTests
         province.Tries(rating, "cell-proposal", data: raised).ShouldBeOfType<Refused>();
 
         var visit = rating.State.Visits["self-review"];
-        var counted = FormFields.Over(visit.Data, JsonSerializer.SerializeToElement(new { assigned = 10, above = 3 }));
+        var counted = FormFields.Overlay(visit.Data, JsonSerializer.SerializeToElement(new { assigned = 10, above = 3 }));
         var officer = province.Holder("organisation-officer", SceneTree.Commune);
         var correction = new CorrectStep("self-review", counted, "Bổ sung") { By = officer };
         AProvince.RefusalText(province.Simulated.Handle(rating, correction)).ShouldBeEmpty();
@@ -203,7 +203,7 @@ public sealed class EligibilityTests
         else if (bar == Removed)
         {
             var grade = JsonSerializer.SerializeToElement(new { grade = Sanctions.Removal });
-            province.Register.Note(person, null, new(0, RecordKinds.Sanction, today, null, grade));
+            province.Register.AddRecord(person, null, new(0, RecordKinds.Sanction, today, null, grade));
         }
         else
             province.Record(MemberMark.Find(bar)!.Set(member, true), today);

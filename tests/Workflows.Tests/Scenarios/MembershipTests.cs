@@ -115,7 +115,7 @@ public sealed class MembershipTests
         foreach (var (day, cell) in days)
             province.CountedBy(Fifth, day).ShouldBe([cell], day);
         Counted
-            .FirstDayWithout(
+            .FirstDayWithoutCell(
                 province.Simulated.Register.History(Fifth),
                 province.Simulated.Organisations,
                 province.Simulated.Now
@@ -206,7 +206,7 @@ public sealed class MembershipTests
         {
             var province = new AProvince(clock, null, "removal");
             foreach (var day in missed)
-                province.Simulated.Register.Note(
+                province.Simulated.Register.AddRecord(
                     Fifth,
                     null,
                     new RegisterRecord(
@@ -271,7 +271,7 @@ public sealed class MembershipTests
     private static int[] Listed(AProvince province, SimulatedCase round, string step = "badge-list") =>
         [
             .. Value
-                .GetValue(province.Simulated.Look(round, round.WorkItemOf(step)!.Id, Actor.Clock).Prefill, "rows")
+                .GetValue(province.Simulated.PreviewTask(round, round.WorkItemOf(step)!.Id, Actor.Clock).Prefill, "rows")
                 .Items.OfType<ObjectValue>()
                 .Select(row => (int)Value.GetValue(row.Json, "member").Number!.Value),
         ];
@@ -474,7 +474,7 @@ public sealed class MembershipTests
     public void A_badge_for_a_sanctioned_member_is_refused_with_a_neutral_message()
     {
         var (province, round) = Badges("2027-02-18", (5, "1997-05-19"), (6, "1997-05-18"));
-        province.Simulated.Register.Note(
+        province.Simulated.Register.AddRecord(
             Fifth,
             null,
             new RegisterRecord(

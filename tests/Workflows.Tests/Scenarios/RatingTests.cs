@@ -84,7 +84,7 @@ public sealed class RatingTests
             .Case!;
         province
             .On("2027-01-04")
-            .Simulated.Look(plan, plan.WorkItemOf("plan")!.Id, officer)
+            .Simulated.PreviewTask(plan, plan.WorkItemOf("plan")!.Id, officer)
             .BasisOn.ShouldBe(Day("2026-12-31"));
     }
 }

@@ -37,7 +37,7 @@ public sealed class ScenarioTests
     private static IEnumerable<string> StepsWithoutDeadline(SimulatedCase @case)
     {
         return from count in Enumerable.Range(1, @case.Entries.Count)
-            let state = CaseEntry.Fold(@case.Entries.Take(count))
+            let state = CaseEntry.Replay(@case.Entries.Take(count))
             from item in state.WorkItems.Values
             where WorkLimits.Compute(item, state, @case.Definition).Binding is null
             where

@@ -45,7 +45,7 @@ public sealed class UnitWorkTests
         ?? throw new InvalidOperationException(procedure);
 
     private static JsonElement Form(AProvince province, SimulatedCase @case, string step) =>
-        province.Simulated.Look(@case, @case.WorkItemOf(step)!.Id, Actor.Clock).Prefill;
+        province.Simulated.PreviewTask(@case, @case.WorkItemOf(step)!.Id, Actor.Clock).Prefill;
 
     [Fact]
     public void The_self_report_of_an_inspected_cell_is_prefilled_with_its_meetings_and_proposals()
@@ -213,7 +213,7 @@ public sealed class UnitWorkTests
         var province = new AProvince("2027-01-04", null, Everyday);
         var asking = province.Of("consultation", SceneTree.Commune);
         var warned = province
-            .Simulated.Look(
+            .Simulated.PreviewTask(
                 asking,
                 asking.WorkItemOf("need")!.Id,
                 Actor.Clock,

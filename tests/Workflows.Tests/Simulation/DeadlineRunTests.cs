@@ -153,7 +153,7 @@ public sealed class DeadlineRunTests
         var @case = WithSidePath().Opened();
         var without = @case.Province.Calendar.Without(new(2026, 1, 10));
         @case
-            .Province.Preview(without)
+            .Province.PreviewRecount(without)
             .ShouldHaveSingleItem()
             .ShouldBe(new MovedDeadline(@case.Case, "first", new(2026, 1, 10), new(2026, 1, 12)));
         @case.Case.DeadlineOf("first")!.Due.ShouldBe(new(2026, 1, 10));

@@ -86,7 +86,7 @@ public sealed class JoinedCaseTests
             .ShouldBeOfType<Refused>()
             .Refusal.Code.ShouldBe("outcome-not-offered");
         province
-            .Look(alone, alone.WorkItemOf("screen")!.Id, ASimulatedCase.Secretary)
+            .PreviewTask(alone, alone.WorkItemOf("screen")!.Id, ASimulatedCase.Secretary)
             .Outcomes.Select(offered => offered.Outcome.Id)
             .ShouldBe(["done"]);
         Open(5);

@@ -377,7 +377,7 @@ public sealed class PeriodTests
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables);
         var province = new SimulatedProvince(scene, [Drawn], Instant.StartOf(Day("2027-01-04")));
-        province.Register.Note(
+        province.Register.AddRecord(
             null,
             SceneTree.Cell,
             new RegisterRecord(

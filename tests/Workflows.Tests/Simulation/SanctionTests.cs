@@ -89,7 +89,7 @@ public sealed class SanctionTests
             .Finish("over")
             .Lines("start -> appoint", "appoint.done -> over")
             .OpenedAbout();
-        appointed.Province.Register.Note(
+        appointed.Province.Register.AddRecord(
             Person,
             null,
             Sanction("removal", new(2025, 3, 2), new(2026, 3, 10), signedOn: new(2025, 3, 2))
@@ -154,7 +154,7 @@ public sealed class SanctionTests
         var directory = SceneTree.Build(new(), Shipped.Tables).Organisations;
         var today = new DateOnly(2026, 12, 1);
         SanctionVisibility Of(string role, OrganisationId at) =>
-            SanctionRights.Compute(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
+            SanctionRights.GetVisibility(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
         Of(Roles.CellSecretary, SceneTree.Cell).ShouldBe(SanctionVisibility.InForce);
         Of(Roles.CommitteeSecretary, SceneTree.Commune).ShouldBe(SanctionVisibility.InForce);
         Of(Roles.InspectionHead, SceneTree.Commune).ShouldBe(SanctionVisibility.All);

@@ -99,7 +99,7 @@ public sealed class ScoredMeetingTests
         answer.Explanation!.Vi.Contains("không đạt", StringComparison.Ordinal).ShouldBe(!isAdopted);
         province.AdvanceTo(Day("2027-02-04"));
         var february = Of(province, Monthly, "2027-02");
-        var offer = province.Look(february, february.State.WorkItems.Keys.Single(), Actor.Clock);
+        var offer = province.PreviewTask(february, february.State.WorkItems.Keys.Single(), Actor.Clock);
         Value.GetValue(offer.Prefill, "lastTasks").Items.Length.ShouldBe(isAdopted ? 1 : 0);
     }
 

@@ -27,7 +27,7 @@ public sealed class SubjectRecordsTests
         Note("warning", "12-QĐ/ĐU", "2026-01-02", null);
         Note("reprimand", "3-QĐ/CB", "2025-03-04", RegisterRecord.Annulled);
         Note("removal", "40-QĐ/TU", "2026-01-03", null);
-        var options = @case.Province.Look(@case.Case, @case.Item("appeal"), ASimulatedCase.Secretary).Options[
+        var options = @case.Province.PreviewTask(@case.Case, @case.Item("appeal"), ASimulatedCase.Secretary).Options[
             "sanction"
         ];
         options
@@ -46,7 +46,7 @@ public sealed class SubjectRecordsTests
             .ShouldBe("02/01/2026");
 
         void Note(string grade, string decisionNo, string signedOn, string? state) =>
-            @case.Province.Register.Note(
+            @case.Province.Register.AddRecord(
                 SceneTree.Official(5),
                 null,
                 new RegisterRecord(
@@ -88,7 +88,7 @@ public sealed class SubjectRecordsTests
         var about = @case.OpenedAbout(secretary);
         Value
             .GetValue(
-                about.Province.Look(about.Case, about.Item("report"), ASimulatedCase.Secretary).Prefill,
+                about.Province.PreviewTask(about.Case, about.Item("report"), ASimulatedCase.Secretary).Prefill,
                 "to.organisation"
             )
             .Items.Select(at => at.Whole)

@@ -23,7 +23,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
     public required string Quorum { get; init; }
     private static VotingBody Cell => new(VotingBody.CellMeeting, Places.Cell);
 
-    internal override ImmutableArray<Part> OwnParts =>
+    internal override ImmutableArray<Part> KindParts =>
         [
             new(Announce, new("Thông báo", "Announcement"))
             {
@@ -72,7 +72,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
     internal override Settled? Settle(StepContext look, JsonElement data, Errors errors)
     {
         if (look.Part!.Id == Announce)
-            return Settled.Then(Read);
+            return Settled.ContinueWithPart(Read);
         var came = Value.GetValue(data, "listeners").Whole ?? 0;
         var needed = Needed(look);
         if (came > look.Base(Cell, Attendance.Unknown).Size)
@@ -81,7 +81,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
             ? new(came < needed ? TooFew : Heard, new($"Có mặt {came}, cần {needed}", $"{came} came, {needed} needed"))
             {
                 TookPlace = came >= needed,
-                Record = Settled.Recorded(new { needed }),
+                Record = Settled.SerializeRecord(new { needed }),
             }
             : null;
     }
@@ -97,7 +97,7 @@ internal static class ReadingKind
         new("Đọc trước chi bộ", "Reading"),
         new("Đọc một văn bản trước chi bộ.", "A text is read to a cell."),
         (activity, id, label) =>
-            StepReader.Human(
+            StepReader.ReadHumanStep(
                 activity,
                 new Reading(id, label) { Quorum = activity["quorum"].Input.RequiredText("quorum") },
                 Kind!

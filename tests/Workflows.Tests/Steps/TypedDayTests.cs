@@ -39,7 +39,7 @@ public sealed class TypedDayTests
         Check.One(
             Config.QuickThrowOnFailure.WithReplay(11, 17).WithMaxTest(500),
             Prop.ForAll(letters.ArrayOf().ToArbitrary(), typed =>
-                TypedDay.Read(new string(typed)) is not null || TypedDay.Wrong(new string(typed)).Vi.EndsWith('.')
+                TypedDay.Read(new string(typed)) is not null || TypedDay.ExplainError(new string(typed)).Vi.EndsWith('.')
             )
         );
     }
@@ -56,6 +56,6 @@ public sealed class TypedDayTests
     public void An_invalid_date_gets_a_specific_message(string? typed, string sentence)
     {
         TypedDay.Read(typed).ShouldBeNull();
-        TypedDay.Wrong(typed).Vi.ShouldBe(sentence);
+        TypedDay.ExplainError(typed).Vi.ShouldBe(sentence);
     }
 }

@@ -94,9 +94,9 @@ public sealed class MeetingCountingTests
             roll.Attendance,
             Half
         );
-        var represented = MeetingCounting.Represented(count, there, 8, Half);
+        var represented = MeetingCounting.CheckRepresentation(count, there, 8, Half);
         (represented.IsValid, represented.Words.Vi).ShouldBe((valid, words));
-        MeetingCounting.Represented(count, 0, 0, Half).ShouldBe(count, "nothing is below it");
+        MeetingCounting.CheckRepresentation(count, 0, 0, Half).ShouldBe(count, "nothing is below it");
     }
 
     // 294-QĐ/TW, 9.3.2
@@ -233,10 +233,10 @@ public sealed class MeetingCountingTests
             new(absent, RollStates.Absent),
             new(exempt, RollStates.Exempt),
             new(excused, RollStates.Excused),
-        ]).After(before);
+        ]).WithMissedCounts(before);
         roll.Rows.Select(row => row.Missed).ShouldBe([4, 2, 1]);
         roll.LongestAbsence.ShouldBe(4);
-        new MeetingRoll([new(absent, RollStates.Present)]).After(before).LongestAbsence.ShouldBe(0);
+        new MeetingRoll([new(absent, RollStates.Present)]).WithMissedCounts(before).LongestAbsence.ShouldBe(0);
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class VoteBaseTests
     public void Minutes_count_suspended_members_without_naming_them()
     {
         ExclusionReasons
-            .OnMinutes([
+            .ListForMinutes([
                 (default, "Lê Thị Mơ", ExclusionReasons.Probationary),
                 (default, "Trần Văn Ba", ExclusionReasons.Suspended),
                 (default, "Vũ Thị Tư", ExclusionReasons.Suspended),
@@ -52,7 +52,7 @@ public sealed class VoteBaseTests
                 ("Lê Thị Mơ", "đảng viên dự bị, chưa có quyền biểu quyết"),
                 ("2 đồng chí", "không tính theo quy định"),
             ]);
-        ExclusionReasons.OnMinutes([]).ShouldBeEmpty();
+        ExclusionReasons.ListForMinutes([]).ShouldBeEmpty();
     }
 
     [Fact]

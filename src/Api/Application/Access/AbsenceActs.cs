@@ -70,18 +70,18 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                 "Without a substitute, tasks go to the deputy or to the next person in line for the post."
             );
         }
-        context.WarnOfPast(From);
-        var claimed = await context.Changes.ClaimedAsync(Person, context.By.Person);
-        if (claimed > 0)
+        context.WarnIfInPast(From);
+        var claimedTaskCount = await context.Changes.CountClaimedAsync(Person, context.By.Person);
+        if (claimedTaskCount > 0)
             context.Warn(
-                $"Đang giữ {claimed} việc đã nhận; những việc ấy không chuyển. Đề nghị trả lại trước khi vắng.",
-                $"{Plural.Format(claimed, "claimed task")} will not be transferred. Release claimed tasks before "
+                $"Đang giữ {claimedTaskCount} việc đã nhận; những việc ấy không chuyển. Đề nghị trả lại trước khi vắng.",
+                $"{Plural.Format(claimedTaskCount, "claimed task")} will not be transferred. Release claimed tasks before "
                     + "the absence starts."
             );
-        int[]? posts = Substitute is { } named
+        int[]? substitutePosts = Substitute is { } named
             ? [.. context.Directory.PostsOf(named, context.Today).Select(post => post.Id)]
             : null;
-        var absence = new Absence(Person, From, To, Substitute, substituteName) { SubstitutePosts = posts };
+        var absence = new Absence(Person, From, To, Substitute, substituteName) { SubstitutePosts = substitutePosts };
         if (context.Directory.HasLostSubstitute(absence, To))
             context.Warn(
                 $"Đồng chí {substituteName} thôi giữ chức danh trước ngày {To.Print()}, và từ đó cũng thôi làm thay.",

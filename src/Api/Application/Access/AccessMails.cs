@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Access;
 [Singleton]
 public sealed class AccessMails(
     IMailTransport transport,
-    MailLinks addresses,
+    MailLinks links,
     IOptions<SmtpOptions> smtp,
     TimeProvider time,
     IServiceProvider services,
@@ -25,7 +25,7 @@ public sealed class AccessMails(
             Language = Language.Vietnamese,
             Subject = message.IsForPassword ? "Mã đặt lại mật khẩu hoặc đăng nhập máy mới" : "Mã xác nhận địa chỉ thư",
             Greeting = $"Kính gửi đồng chí {message.Name},",
-            Lead = $"Đồng chí nhập mã dưới đây vào trang đang mở. Mã dùng được trong {CodeMessage.Minutes} phút.",
+            Lead = $"Đồng chí nhập mã dưới đây vào trang đang mở. Mã dùng được trong {CodeMessage.ValidMinutes} phút.",
             Lines = [new("Mã", message.Code)],
             Paragraphs = ["Không đọc mã này cho ai. Nếu không phải đồng chí yêu cầu, đề nghị báo người quản trị."],
             Footer = Footer,
@@ -58,19 +58,19 @@ public sealed class AccessMails(
     private async Task<RecipientResult> SendAsync(Mailbox to, MailContent content, CancellationToken cancel)
     {
         RecipientResult? answer = null;
-        await foreach (var result in transport.SendAsync([await MessageAsync(to, content)], cancel))
+        await foreach (var result in transport.SendAsync([await BuildMessageAsync(to, content)], cancel))
             answer = result.Recipients[0];
         return answer!;
     }
 
-    private async Task<MailMessage> MessageAsync(Mailbox to, MailContent content)
+    private async Task<MailMessage> BuildMessageAsync(Mailbox to, MailContent content)
     {
         await using var scope = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
         var (text, html) = await renderer.BodiesAsync(content);
         return new()
         {
-            MessageId = addresses.MessageId($"access.{Guid.NewGuid():N}"),
+            MessageId = links.MessageId($"access.{Guid.NewGuid():N}"),
             Date = Instant.From(time.GetUtcNow()),
             From = transport.IsConfigured ? smtp.Value.Sender : to,
             To = [to],

@@ -33,9 +33,9 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
                 $"Đồng chí này đã có tài khoản {existing.UserName}.",
                 $"This person already has the account {existing.UserName}."
             );
-        if (PostRules.FaultOfState(context.State) is { } hasLeft)
-            return hasLeft;
-        var wanted = UserName is { Length: > 0 } typed ? AccountStore.Key(typed) : UserNames.Suggest(context.Name);
+        if (PostRules.FaultOfState(context.State) is { } stateRefusal)
+            return stateRefusal;
+        var wanted = UserName is { Length: > 0 } typed ? AccountStore.NormalizeUserName(typed) : UserNames.Suggest(context.Name);
         if (!UserNames.IsValid(wanted))
             return BadUserName;
         var usedNames = await context.Changes.UserNamesLikeAsync(wanted);
@@ -43,7 +43,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
             return UserNameTaken(wanted);
         context.RequestRerouting($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} now has an account.");
         if (context.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
-            context.Changes.WorksOnPaper(Person, false);
+            context.Changes.SetWorksOnPaper(Person, false);
         return context.PutOneTimePassword(new(UserNames.Reserve(wanted, usedNames), null, Person, true, context.Name));
     }
 }
@@ -206,16 +206,16 @@ public sealed record ChangePassword(PersonId Person, string? Old, string New) : 
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
-        var isFirst = Old is null && context.Account is { HasNoPassword: true };
-        if (context.Account is not { } account || (account.PasswordHash is null && !isFirst))
+        var isFirstPassword = Old is null && context.Account is { HasNoPassword: true };
+        if (context.Account is not { } account || (account.PasswordHash is null && !isFirstPassword))
             return new(NoAccount);
-        if (Old is null ? !account.OneTime && !isFirst : !PasswordHashes.Matches(account, Old))
+        if (Old is null ? !account.OneTime && !isFirstPassword : !PasswordHashes.Matches(account, Old))
             return new(Refusal.Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.ForField("new", "weak-password", fault));
         if (
             Old is null
-                ? !isFirst && PasswordHashes.Matches(account, New)
+                ? !isFirstPassword && PasswordHashes.Matches(account, New)
                 : Credentials.Normalized(New) == Credentials.Normalized(Old)
         )
             return new(

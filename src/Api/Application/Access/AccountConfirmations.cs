@@ -36,12 +36,12 @@ public sealed class AccountConfirmations(
     AccountStore accounts,
     ContactStore people,
     UserCommands commands,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     ViewContexts views
 )
 {
     /// <summary>A tolerance: after a recovery, the session begins just after the password was chosen.</summary>
-    private static readonly TimeSpan SameVisit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SessionStartTolerance = TimeSpan.FromSeconds(10);
 
     /// <summary>Null if the viewer's account is confirmed.</summary>
     public async Task<ConfirmationView?> FindAsync(Viewer viewer, Language language)
@@ -50,11 +50,11 @@ public sealed class AccountConfirmations(
             return null;
         var context = views.Context(viewer, language);
         var cell = (await people.ListAsync([viewer.Person]))[viewer.Person].Cell;
-        var confirmers = await rule.ConfirmersAsync(account, cell);
-        var nearer = viewer.IsApprover ? [] : await NearerAsync(account, cell, confirmers, context);
+        var confirmers = await twoPersonRule.ConfirmersAsync(account, cell);
+        var nearer = viewer.IsApprover ? [] : await NearerUnconfirmedApproversAsync(account, cell, confirmers, context);
         // a password that this session did not choose may have been chosen by the person who saw the slip
         var wasChosenInSession =
-            unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SameVisit;
+            unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SessionStartTolerance;
         var hasPassword = account.PasswordHash is not null && viewer.Session?.Kind != SessionKind.Provider;
         // The code also confirms a new second factor, so only a session that has passed the second factor sees it.
         var showsCode = unconfirmed.FactorAddedAt is null
@@ -70,7 +70,7 @@ public sealed class AccountConfirmations(
     public static bool MayConfirm(Viewer viewer) => viewer.Posts.Any(post => Approvers.CanConfirm(post.Role));
 
     /// <summary>The accounts that the viewer may confirm. Those who will confirm others come first.</summary>
-    public async Task<IReadOnlyList<UnconfirmedView>> WaitingAsync(Viewer viewer, Language language)
+    public async Task<IReadOnlyList<UnconfirmedView>> ListWaitingAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         var approvers = new Approvers(context.Organisations, viewer.Today);
@@ -96,7 +96,7 @@ public sealed class AccountConfirmations(
                 account.UserName,
                 Post: string.Join("; ", posts.Select(post => PostLabel(post, context))),
                 HasPassword: account is { OneTime: false, HasNoPassword: false },
-                Confirms: posts.Any(post => GuardedPosts.Approves(post.Role))
+                Confirms: posts.Any(post => GuardedPosts.CanApprove(post.Role))
             );
         }
     }
@@ -106,7 +106,7 @@ public sealed class AccountConfirmations(
             ? (await commands.DoAsync(by, new ConfirmAccount(account.Person, code ?? ""))).Refusal
             : ConfirmAccount.WrongCode;
 
-    private async Task<Position[]> NearerAsync(
+    private async Task<Position[]> NearerUnconfirmedApproversAsync(
         Account account,
         OrganisationId cell,
         Position[] confirmers,
@@ -116,7 +116,7 @@ public sealed class AccountConfirmations(
         var nearer = new Approvers(context.Organisations, context.Today)
             .ConfirmersOf(account, cell)
             .TakeWhile(post => post.Organisation != confirmers.FirstOrDefault()?.Organisation)
-            .Where(post => GuardedPosts.Approves(post.Role))
+            .Where(post => GuardedPosts.CanApprove(post.Role))
             .ToArray();
         var theirAccounts = await accounts.ListByPeopleAsync([.. nearer.Select(post => post.Person)]);
         return Array.FindAll(nearer, post =>

@@ -24,7 +24,7 @@ public sealed class AccountHandOuts(
     Rerouting rerouting,
     IMailTransport transport,
     Outbox outbox,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     bool hasIdentityProvider
 )
 {
@@ -43,14 +43,14 @@ public sealed class AccountHandOuts(
             ),
         ];
 
-    /// <param name="keepsAnApprover">true: if the request concerns everybody who could approve it, refuse it instead of
+    /// <param name="requiresApproverLeft">true: if the request concerns everybody who could approve it, refuse it instead of
     /// leaving it to the server's operator</param>
     public async Task<HandingOutResult> HandOutAsync(
         ActingUser by,
         string method,
         IReadOnlyCollection<PostHolder> rows,
         Idempotency? idempotency = null,
-        bool keepsAnApprover = false
+        bool requiresApproverLeft = false
     )
     {
         if (Validate(by, method, rows) is { } invalid)
@@ -61,9 +61,9 @@ public sealed class AccountHandOuts(
                 ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
                 : [];
         var hashes = passwords.ToDictionary(pair => pair.Key, pair => OneTimePasswords.Hash(pair.Value));
-        var result = await rule.GuardAsync(by, guard =>
+        var result = await twoPersonRule.GuardAsync(by, guard =>
             users.RunAsync(
-                changes => WriteAsync(changes, guard, method, rows, passwords, hashes, idempotency, keepsAnApprover),
+                changes => WriteAsync(changes, guard, method, rows, passwords, hashes, idempotency, requiresApproverLeft),
                 guard.BeginAsync
             )
         );
@@ -103,7 +103,7 @@ public sealed class AccountHandOuts(
         Dictionary<PersonId, string> passwords,
         Dictionary<PersonId, string> hashes,
         Idempotency? idempotency,
-        bool keepsAnApprover
+        bool requiresApproverLeft
     )
     {
         var expiresAt = OneTimePasswords.ExpiresAt(referenceData, clock);
@@ -127,7 +127,7 @@ public sealed class AccountHandOuts(
             new HandOuts(plan.NewPosts, plan.Accounts, plan.NewAddresses, plan.StoredEmailOf),
             guard
         );
-        if (keepsAnApprover && guard.CheckApproverIsLeft(change) is { } unanswerable)
+        if (requiresApproverLeft && guard.CheckApproverIsLeft(change) is { } unanswerable)
             return HandingOutResult.Refused(unanswerable);
         if (approved is null && guard.Check(new GuardedHandOut(method, [.. rows]), change) is { } guardRefusal)
             return HandingOutResult.Refused(guardRefusal);
@@ -173,7 +173,7 @@ public sealed class AccountHandOuts(
     }
 
     private Call PasswordMailFor(Account account, DateOnly lastDay) =>
-        outbox.Queuing(
+        outbox.BuildQueueCall(
             $"{MailKinds.Password}/{account.Stamp}",
             MailKinds.Password,
             account.Person,

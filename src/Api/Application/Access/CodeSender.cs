@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Access;
 /// <param name="IsForPassword">false: the code proves that the address is the owner's</param>
 public sealed record CodeMessage(string To, string Name, string Code, bool IsForPassword)
 {
-    public const int Minutes = 10;
+    public const int ValidMinutes = 10;
 }
 
 /// <summary>
@@ -79,7 +79,7 @@ public sealed class CodeSender(
         if (message.To.Contains('@', StringComparison.Ordinal))
             return SendsMail && (await mails.SendCodeAsync(message, cancel)).Verdict == MailVerdict.Accepted;
         return SendsMessages
-            && (await gateway.PostCodeAsync(message.To, message.Code, CodeMessage.Minutes)).Verdict
+            && (await gateway.PostCodeAsync(message.To, message.Code, CodeMessage.ValidMinutes)).Verdict
                 == MailVerdict.Accepted;
     }
 }

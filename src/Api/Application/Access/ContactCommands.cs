@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Access;
 /// person's approval.
 /// </summary>
 [Singleton]
-public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
+public sealed class ContactCommands(UserTransactions users, TwoPersonRule twoPersonRule)
 {
     private const int MaxRows = 20_000;
 
@@ -39,7 +39,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
             return WrongRows;
         if (requested.SelectMany(change => change.Faults()).ToRefusal() is { } invalid)
             return invalid;
-        return await rule.GuardAsync(ActingUser.From(viewer), guard =>
+        return await twoPersonRule.GuardAsync(ActingUser.From(viewer), guard =>
             users.RunAsync(changes => WriteAsync(viewer, requested, changes, guard), guard.BeginAsync)
         );
     }

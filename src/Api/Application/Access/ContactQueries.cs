@@ -19,10 +19,10 @@ public sealed record ContactView(
 
 /// <summary>Shows email addresses and phone numbers to those who may change them.</summary>
 [Singleton]
-public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, MemberReads reads, ViewContexts views)
+public sealed class ContactQueries(ContactStore store, TwoPersonRule twoPersonRule, MemberReads reads, ViewContexts views)
 {
-    public const string Missing = "missing";
-    public const string MissingPage = $"/administration/contacts?state={Missing}";
+    public const string MissingState = "missing";
+    public const string MissingPage = $"/administration/contacts?state={MissingState}";
 
     private const int PageSize = 100;
     private const int BlockSize = 500;
@@ -35,7 +35,7 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
             return null;
         if (person != viewer.Person)
             await reads.RecordAsync(viewer, person.Value);
-        return View(contact, await rule.IsInForceAsync(), context);
+        return View(contact, await twoPersonRule.IsInForceAsync(), context);
     }
 
     /// <summary>For administrators: the officials who use the system, and other users who have no address.</summary>
@@ -56,22 +56,22 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
             .AllPosts.Where(post => places.Contains(post.Organisation) && post.Covers(viewer.Today) && !post.OnPaper)
             .Select(post => post.Person)
             .ToHashSet();
-        var users = await store.UsersWithoutEmailAsync();
-        var following = new List<Contact>();
+        var usersWithoutEmail = await store.UsersWithoutEmailAsync();
+        var contacts = new List<Contact>();
         // Officials who have an account but no address are already among the users without an email address.
         var candidates = onlyMissing ? officials.Where(directory.WithoutAccount.Contains) : officials;
-        var people = candidates.Union(users).Where(person => person.Value > (after ?? 0)).Order();
-        foreach (var block in people.Chunk(BlockSize).TakeWhile(_ => following.Count <= PageSize))
-            following.AddRange(
+        var people = candidates.Union(usersWithoutEmail).Where(person => person.Value > (after ?? 0)).Order();
+        foreach (var block in people.Chunk(BlockSize).TakeWhile(_ => contacts.Count <= PageSize))
+            contacts.AddRange(
                 (await store.ListAsync(block))
                     .Values.Where(contact => officials.Contains(contact.Person) || places.Contains(contact.Cell))
                     .Where(contact => !onlyMissing || contact.Email is null)
                     .OrderBy(contact => contact.Person)
             );
-        var isRuleInForce = await rule.IsInForceAsync();
+        var isRuleInForce = await twoPersonRule.IsInForceAsync();
         return new(
-            [.. following.Take(PageSize).Select(contact => View(contact, isRuleInForce, context))],
-            following.Count > PageSize ? $"{following[PageSize - 1].Person}" : null
+            [.. contacts.Take(PageSize).Select(contact => View(contact, isRuleInForce, context))],
+            contacts.Count > PageSize ? $"{contacts[PageSize - 1].Person}" : null
         );
     }
 

@@ -15,10 +15,10 @@ namespace Procedures.Api.Application.Access;
 public sealed class EditLocks(IDatabase database, ReferenceDataCache referenceData)
 {
     // A separate instance, because a form's command may take one of the shared locks
-    private readonly NamedLocks locks = new(database, atOnce: 4);
+    private readonly NamedLocks locks = new(database, semaphoreCount: 4);
 
-    /// <param name="records">a key that is the same for all forms that can edit the same record</param>
-    public Task RunAsync(string records, Func<Task> edit) => locks.WithLockAsync($"edit {records}", async () =>
+    /// <param name="lockKey">a key that is the same for all forms that can edit the same record</param>
+    public Task RunAsync(string lockKey, Func<Task> edit) => locks.WithLockAsync($"edit {lockKey}", async () =>
         {
             await referenceData.RefreshAsync();
             await edit();

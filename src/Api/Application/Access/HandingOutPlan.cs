@@ -44,7 +44,7 @@ internal sealed class HandingOutPlan(
     {
         if (!users.People.TryGetValue(rows.Key, out var person))
             return false;
-        var newPosts = rows.Where(row => !IsHeld(row)).ToList();
+        var newPosts = rows.Where(row => !AlreadyHoldsPost(row)).ToList();
         var getsAccount = !HasAccountToKeep(rows.Key);
         if (newPosts.Any(row => FaultOf(row) is not null))
             return false;
@@ -52,7 +52,7 @@ internal sealed class HandingOutPlan(
             return false;
         var handOuts = new HandOuts(
             newPosts.ConvertAll(row => (row, person.Name)),
-            getsAccount ? [HandedOutTo(rows.First(), userName: null)] : [],
+            getsAccount ? [ToHandedOut(rows.First(), userName: null)] : [],
             NewAddressOf(rows.First()),
             StoredEmailOf
         );
@@ -63,14 +63,14 @@ internal sealed class HandingOutPlan(
     {
         if (rows.Any(row => !users.People.ContainsKey(row.Person)))
             return Refusals.NotFound;
-        var withoutEmail = rows.Select(row => row.Person)
+        var withoutEmailCount = rows.Select(row => row.Person)
             .Distinct()
             .Count(person => !HasAccountToKeep(person) && EmailOf(person) is null);
-        if (method == HandOutMethods.Mail && withoutEmail > 0)
+        if (method == HandOutMethods.Mail && withoutEmailCount > 0)
             return new(
                 "no-address",
-                $"Có {withoutEmail} người không có thư điện tử; chọn phiếu in cho những người này.",
-                $"{Plural.Format(withoutEmail, "person has", "people have")} no email address. Choose printed "
+                $"Có {withoutEmailCount} người không có thư điện tử; chọn phiếu in cho những người này.",
+                $"{Plural.Format(withoutEmailCount, "person has", "people have")} no email address. Choose printed "
                     + "slips for them."
             );
         foreach (var row in rows.DistinctBy(row => (row.Person, row.Role, row.Organisation)))
@@ -107,10 +107,10 @@ internal sealed class HandingOutPlan(
 
     private bool WorksOnPaper(PersonId person) => directory.AllPostsOf(person).Any(post => post.OnPaper);
 
-    private bool IsHeld(PostHolder row) =>
+    private bool AlreadyHoldsPost(PostHolder row) =>
         directory.PostAt(row.Organisation, row.Role, today).Any(post => post.Person == row.Person);
 
-    private HandedOut HandedOutTo(PostHolder row, string? userName)
+    private HandedOut ToHandedOut(PostHolder row, string? userName)
     {
         var name = users.People[row.Person].Name;
         return new(
@@ -139,7 +139,7 @@ internal sealed class HandingOutPlan(
 
     private async Task<Refusal?> GivePostAsync(PostHolder row)
     {
-        if (IsHeld(row))
+        if (AlreadyHoldsPost(row))
             return null;
         if (FaultOf(row) is { } fault)
             return fault;
@@ -163,7 +163,7 @@ internal sealed class HandingOutPlan(
         var account = users.Accounts.GetValueOrDefault(row.Person);
         if (method == HandOutMethods.Paper)
         {
-            changes.WorksOnPaper(row.Person, true);
+            changes.SetWorksOnPaper(row.Person, true);
             if (account is not null)
                 changes.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
             account = null;
@@ -171,7 +171,7 @@ internal sealed class HandingOutPlan(
         else
         {
             if (WorksOnPaper(row.Person))
-                changes.WorksOnPaper(row.Person, false);
+                changes.SetWorksOnPaper(row.Person, false);
             account ??= new(UserNames.Reserve(UserNames.Suggest(name), users.UserNames), null, row.Person, true, name);
             account = method switch
             {
@@ -183,7 +183,7 @@ internal sealed class HandingOutPlan(
             if (method == HandOutMethods.Mail)
                 ToMail.Add(account);
         }
-        Accounts.Add(HandedOutTo(row, account?.UserName));
+        Accounts.Add(ToHandedOut(row, account?.UserName));
         changes.Log(
             UserAudit.AccountsHandedOut,
             new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: method)
@@ -199,7 +199,7 @@ internal sealed class HandingOutPlan(
             var places = Accounts.Select(handedOut => handedOut.Organisation).Distinct();
             foreach (var post in places.SelectMany(directory.AllPostsAt))
                 if (post.Covers(today) && !users.Accounts.ContainsKey(post.Person))
-                    changes.WorksOnPaper(post.Person, true);
+                    changes.SetWorksOnPaper(post.Person, true);
         }
         else if (Accounts.Count > 0)
             changes.Reroute(

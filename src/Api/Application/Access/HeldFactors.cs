@@ -10,13 +10,13 @@ internal sealed record HeldFactors(Account Account, IReadOnlyList<Passkey> Passk
 {
     public IEnumerable<Passkey> WorkingPasskeys => Passkeys.Where(key => !key.IsLost);
 
-    private static readonly Refusal ShowFactorFirst = new(
+    private static readonly Refusal SecondFactorRequired = new(
         "second-factor-required",
         "Tài khoản đã có xác thực hai bước. Đề nghị dùng khóa truy cập hoặc mã xác thực đang có, rồi mới thay đổi.",
         "This account already has two-step verification. Use its passkey or a code before you change it."
     );
 
-    private static readonly Refusal ConfirmFirst = new(
+    private static readonly Refusal FactorNotConfirmed = new(
         Refusals.Unconfirmed.Code,
         "Xác thực hai bước vừa thêm đang chờ một người nữa xác nhận. Xác nhận xong mới thay đổi được.",
         "The two-step verification that was added is waiting for another person to confirm it. You can change it after that."
@@ -39,12 +39,12 @@ internal sealed record HeldFactors(Account Account, IReadOnlyList<Passkey> Passk
     public Refusal? RefusalToChangeIn(Session? session, AccessOptions options)
     {
         if (!MayBeChangedIn(session, options))
-            return ShowFactorFirst;
-        return session!.HasSecondFactor && Account.Unconfirmed?.FactorAddedAt is not null ? ConfirmFirst : null;
+            return SecondFactorRequired;
+        return session!.HasSecondFactor && Account.Unconfirmed?.FactorAddedAt is not null ? FactorNotConfirmed : null;
     }
 
     /// <summary>Returns the account as it is after this session has added a factor.</summary>
-    public Account AfterAddingIn(Session session, AccessOptions options, Instant now) =>
+    public Account AccountAfterAddingFactor(Session session, AccessOptions options, Instant now) =>
         options.RequireSecondFactor && !session.HasSecondFactor ? Account.WithFirstFactor(now) : Account;
 
     /// <summary>Reads the account again while no other act can change it. Null if it has got a new stamp meanwhile.</summary>
@@ -52,7 +52,7 @@ internal sealed record HeldFactors(Account Account, IReadOnlyList<Passkey> Passk
     {
         await AuditLog.LockAsync(transaction);
         Account? current = null;
-        await transaction.ReadAsync(AccountStore.Reading(account.UserName, found => current = found));
+        await transaction.ReadAsync(AccountStore.BuildReadQuery(account.UserName, found => current = found));
         return current?.Stamp == account.Stamp
             ? new(current, await PasskeyStore.ListForAccountAsync(transaction, account.UserName))
             : null;

@@ -25,7 +25,7 @@ public sealed class Logins(
     );
 
     /// <summary>A user name as it is stored, however it was typed.</summary>
-    public static string KeyOf(string userName) => AccountStore.Key(userName);
+    public static string KeyOf(string userName) => AccountStore.NormalizeUserName(userName);
 
     public Task<Account?> FindAsync(string userName, CancellationToken cancel) => accounts.FindAsync(userName, cancel);
 

@@ -10,31 +10,31 @@ namespace Procedures.Api.Application.Access;
 internal sealed record LostDevice(string Name, Session[] Sessions, Passkey[] Passkeys)
 {
     /// <summary>Null if the id names none of these sessions and passkeys.</summary>
-    /// <param name="inHand">the session that reports the loss, and so is not on that device</param>
+    /// <param name="currentSession">the session that reports the loss, and so is not on that device</param>
     public static LostDevice? Find(
         string id,
         IReadOnlyList<Session> sessions,
         IReadOnlyList<Passkey> passkeys,
-        Session? inHand
+        Session? currentSession
     )
     {
-        Session[] others = [.. sessions.Where(session => session.Id != inHand?.Id)];
+        Session[] others = [.. sessions.Where(session => session.Id != currentSession?.Id)];
         if (passkeys.FirstOrDefault(key => key.Id == id) is { } chosenKey)
-            return With(chosenKey.Device, [chosenKey]);
-        if (Array.Find(others, session => session.Id == id) is not { } chosen)
+            return DeviceWith(chosenKey.Device, [chosenKey]);
+        if (Array.Find(others, session => session.Id == id) is not { } chosenSession)
             return null;
-        Passkey[] used = [.. passkeys.Where(chosen.RestsOn)];
-        var addedThere = passkeys.Where(key => IsSame(key.Device, chosen.Origin.Device) && key.Id != inHand?.Passkey);
-        return With(chosen.Origin.Device, used.Length > 0 ? used : [.. addedThere]);
+        Passkey[] keysUsedBySession = [.. passkeys.Where(chosenSession.MayHaveUsed)];
+        var keysAddedOnDevice = passkeys.Where(key => IsSameKnownDevice(key.Device, chosenSession.Origin.Device) && key.Id != currentSession?.Passkey);
+        return DeviceWith(chosenSession.Origin.Device, keysUsedBySession.Length > 0 ? keysUsedBySession : [.. keysAddedOnDevice]);
 
-        LostDevice With(string name, Passkey[] keys)
+        LostDevice DeviceWith(string name, Passkey[] keys)
         {
             var onDevice = others.Where(session =>
-                session.Id == id || IsSame(session.Origin.Device, name) || keys.Any(session.RestsOn)
+                session.Id == id || IsSameKnownDevice(session.Origin.Device, name) || keys.Any(session.MayHaveUsed)
             );
             return new(name, [.. onDevice], keys);
         }
     }
 
-    private static bool IsSame(string name, string other) => name.Length > 0 && name == other;
+    private static bool IsSameKnownDevice(string name, string other) => name.Length > 0 && name == other;
 }

@@ -52,26 +52,26 @@ public sealed class LostDevices(
 
         async Task<Refusal?> WriteAsync(ITransaction transaction)
         {
-            if (await HeldFactors.LockAsync(transaction, account) is not { } held)
+            if (await HeldFactors.LockAsync(transaction, account) is not { } factors)
                 return SecondFactors.ChangedMeanwhile;
-            var open = await SessionStore.ListForAccountAsync(transaction, account.UserName);
-            if (LostDevice.Find(id, open, [.. held.WorkingPasskeys], viewer.Session) is not { } device)
+            var openSessions = await SessionStore.ListForAccountAsync(transaction, account.UserName);
+            if (LostDevice.Find(id, openSessions, [.. factors.WorkingPasskeys], viewer.Session) is not { } device)
                 return Refusals.NotFound;
 
             // A thief with the password must not be able to remove the last second factor by reporting a loss, and then
             // add a new one.
             var hasOtherFactor =
-                held.Account.SecondFactor is not null || held.WorkingPasskeys.Except(device.Passkeys).Any();
+                factors.Account.SecondFactor is not null || factors.WorkingPasskeys.Except(device.Passkeys).Any();
             var isProvenOwner =
                 viewer.Person == person && viewer is { Session.HasSecondFactor: true, MustSignInAgain: false };
-            Func<Passkey, Call> ending =
-                hasOtherFactor || isProvenOwner ? PasskeyStore.Dropping : PasskeyStore.MarkingLost;
+            Func<Passkey, Call> revokePasskey =
+                hasOtherFactor || isProvenOwner ? PasskeyStore.BuildDeleteCall : PasskeyStore.BuildMarkLostCall;
             var origin = new SignInOrigin(device.Name, Address: "");
             await transaction.CommitAsync([
-                .. device.Sessions.Select(SessionStore.Dropping),
-                .. device.Passkeys.Select(ending),
-                CalendarFeedStore.Revoking(person),
-                .. await log.AnnouncingAsync(transaction, viewer, AccountChange.DeviceLost, account, origin),
+                .. device.Sessions.Select(SessionStore.BuildDeleteCall),
+                .. device.Passkeys.Select(revokePasskey),
+                CalendarFeedStore.BuildRevokeCall(person),
+                .. await log.BuildChangeNoticeCallsAsync(transaction, viewer, AccountChange.DeviceLost, account, origin),
             ]);
             return null;
         }

@@ -42,7 +42,7 @@ public sealed class Passkeys(
     private const int MaxPerAccount = 10;
     private const int UserHandleBytes = 32;
 
-    private static readonly Refusal TooMany = new(
+    private static readonly Refusal TooManyPasskeys = new(
         NotAccepted.Code,
         $"Một tài khoản có nhiều nhất {MaxPerAccount} khóa truy cập. Đề nghị bỏ bớt khóa cũ.",
         $"An account can have up to {MaxPerAccount} passkeys. Remove an old one first."
@@ -60,17 +60,17 @@ public sealed class Passkeys(
         AreOn && account.SecondFactor is null && (await store.ListForAccountAsync(account.UserName)).Count > 0;
 
     /// <summary>The browser offers the passkeys that it has for the site, so nobody types a name.</summary>
-    public PasskeyChallenge ChallengeToSignIn(Uri site)
+    public PasskeyChallenge CreateSignInChallenge(Uri site)
     {
         var request = new GetAssertionOptionsParams
         {
             AllowedCredentials = [],
             UserVerification = UserVerificationRequirement.Required,
         };
-        return new(LibraryFor(site).GetAssertionOptions(request).ToJson(), clock.Real);
+        return new(CreateFido2(site).GetAssertionOptions(request).ToJson(), clock.Real);
     }
 
-    public async Task<PasskeyChallenge> ChallengeToAddAsync(Uri site, Account account)
+    public async Task<PasskeyChallenge> CreateRegistrationChallengeAsync(Uri site, Account account)
     {
         var known = (await store.ListForAccountAsync(account.UserName)).Where(key => !key.IsLost);
         var request = new RequestNewCredentialParams
@@ -92,7 +92,7 @@ public sealed class Passkeys(
             },
             AttestationPreference = AttestationConveyancePreference.None,
         };
-        return new(LibraryFor(site).RequestNewCredential(request).ToJson(), clock.Real);
+        return new(CreateFido2(site).RequestNewCredential(request).ToJson(), clock.Real);
     }
 
     /// <summary>
@@ -108,7 +108,7 @@ public sealed class Passkeys(
         SignInOrigin origin
     )
     {
-        if (!IsFresh(challenge) || await OrNullAsync(VerifyAsync) is not { } created)
+        if (!IsFresh(challenge) || await NullOnFailureAsync(VerifyAsync) is not { } created)
             return NotAccepted;
         var id = Base64Url.EncodeToString(created.Id);
         if (await store.FindAsync(id) is not null)
@@ -131,30 +131,30 @@ public sealed class Passkeys(
         return await ChangeAsync(owner, account, async (transaction, held) =>
         {
             if (held.WorkingPasskeys.Count() >= MaxPerAccount)
-                return TooMany;
+                return TooManyPasskeys;
             await transaction.CommitAsync([
-                AccountStore.Putting(held.AfterAddingIn(owner.Session!, options.Value, clock.Real)),
-                PasskeyStore.DroppingEnded(),
-                PasskeyStore.DroppingLost(account),
-                PasskeyStore.Adding(key),
-                SessionStore.MarkingSecondFactor(owner.Session!, key.Id),
-                .. await log.AnnouncingAsync(transaction, owner, AccountChange.PasskeyAdded, account, origin),
+                AccountStore.BuildSaveCall(held.AccountAfterAddingFactor(owner.Session!, options.Value, clock.Real)),
+                PasskeyStore.BuildDeleteEndedCall(),
+                PasskeyStore.BuildDeleteLostCall(account),
+                PasskeyStore.BuildAddCall(key),
+                SessionStore.BuildMarkSecondFactorCall(owner.Session!, key.Id),
+                .. await log.BuildChangeNoticeCallsAsync(transaction, owner, AccountChange.PasskeyAdded, account, origin),
             ]);
             return null;
         });
 
         async Task<RegisteredPublicKeyCredential?> VerifyAsync()
         {
-            var asked = CredentialCreateOptions.FromJson(challenge.Options);
+            var requestedOptions = CredentialCreateOptions.FromJson(challenge.Options);
             var response = JsonSerializer.Deserialize<AuthenticatorAttestationRawResponse>(answer);
-            if (response is null || asked.User.Name != account.UserName)
+            if (response is null || requestedOptions.User.Name != account.UserName)
                 return null;
-            return await LibraryFor(site)
+            return await CreateFido2(site)
                 .MakeNewCredentialAsync(
                     new()
                     {
                         AttestationResponse = response,
-                        OriginalOptions = asked,
+                        OriginalOptions = requestedOptions,
                         IsCredentialIdUniqueToUserCallback = (_, _) => Task.FromResult(true),
                     }
                 );
@@ -164,7 +164,7 @@ public sealed class Passkeys(
     /// <summary>Returns the passkey that has answered the challenge. Any other answer gets null and an entry in the audit log.</summary>
     public async Task<UsedPasskey?> UseAsync(Uri site, PasskeyChallenge challenge, string answer, SignInOrigin origin)
     {
-        var response = await OrNullAsync(() =>
+        var response = await NullOnFailureAsync(() =>
             Task.FromResult(JsonSerializer.Deserialize<AuthenticatorAssertionRawResponse>(answer))
         );
         var key = response?.RawId is null ? null : await store.FindAsync(Base64Url.EncodeToString(response.RawId));
@@ -185,8 +185,8 @@ public sealed class Passkeys(
                 IsUserHandleOwnerOfCredentialIdCallback = (user, _) =>
                     Task.FromResult(user.UserHandle.SequenceEqual(HandleOf(stored, owner))),
             };
-            var verified = await OrNullAsync<VerifyAssertionResult>(async () =>
-                await LibraryFor(site).MakeAssertionAsync(assertion)
+            var verified = await NullOnFailureAsync<VerifyAssertionResult>(async () =>
+                await CreateFido2(site).MakeAssertionAsync(assertion)
             );
             return verified is not null && await store.TryUseAsync(stored.Id, verified.SignCount, challenge.MadeAt);
         }
@@ -199,12 +199,12 @@ public sealed class Passkeys(
             if (held.WorkingPasskeys.FirstOrDefault(key => key.Id == id) is not { } removed)
                 return null;
             var ended = (await SessionStore.ListForAccountAsync(transaction, account.UserName))
-                .Where(session => session.RestsOn(removed))
+                .Where(session => session.MayHaveUsed(removed))
                 .Where(session => session.Id != owner.Session!.Id || session.Kind == SessionKind.Passkey);
             await transaction.CommitAsync([
-                PasskeyStore.Dropping(removed),
-                .. ended.Select(SessionStore.Dropping),
-                .. await log.AnnouncingAsync(transaction, owner, AccountChange.PasskeyRemoved, account, origin),
+                PasskeyStore.BuildDeleteCall(removed),
+                .. ended.Select(SessionStore.BuildDeleteCall),
+                .. await log.BuildChangeNoticeCallsAsync(transaction, owner, AccountChange.PasskeyRemoved, account, origin),
             ]);
             return null;
         });
@@ -212,7 +212,7 @@ public sealed class Passkeys(
     private bool IsFresh(PasskeyChallenge challenge) => AreOn && clock.Real < challenge.MadeAt + ChallengeLifetime;
 
     /// <summary>The library reports a wrong or malformed answer with whatever its parsers throw.</summary>
-    private static async Task<T?> OrNullAsync<T>(Func<Task<T?>> read)
+    private static async Task<T?> NullOnFailureAsync<T>(Func<Task<T?>> read)
         where T : class
     {
         try
@@ -243,7 +243,7 @@ public sealed class Passkeys(
     private static byte[] HandleOf(Passkey key, Account account) =>
         key.UserHandle is { } handle ? Base64Url.DecodeFromChars(handle) : BitConverter.GetBytes(account.Person.Value);
 
-    private static Fido2 LibraryFor(Uri site) =>
+    private static Fido2 CreateFido2(Uri site) =>
         new(
             new Fido2Configuration
             {

@@ -14,7 +14,7 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
         var post = new PostHolder(Person, Role, Organisation);
         if (PostRules.FaultOf(context.Directory, post, context.Name, context.State, From) is { } fault)
             return fault;
-        context.WarnOfPast(From);
+        context.WarnIfInPast(From);
         foreach (var other in context.Directory.PostAt(Organisation, Role, From).Take(3))
             context.Warn(
                 $"Đồng chí {other.Name} đang giữ chức danh này; cả hai sẽ cùng nhận việc.",
@@ -66,7 +66,7 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
         if (To < post.From)
             context.Warn("Chức danh chưa bắt đầu sẽ được hủy.", "The post has not started yet and will be cancelled.");
         else
-            context.WarnOfPast(To.AddDays(1));
+            context.WarnIfInPast(To.AddDays(1));
         foreach (var absence in context.Directory.SubstitutionsEndingWith(post, To, context.Today))
         {
             var absent = context.Directory.NameOf(absence.Person);

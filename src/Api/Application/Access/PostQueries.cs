@@ -100,16 +100,16 @@ public sealed class PostQueries(
             [.. following.Take(PageSize).Select(row => ViewOf(row, context))],
             following.Length > PageSize ? TreePosition.Write(PositionOf(following[PageSize - 1], context)) : null,
             rows.Length,
-            PeopleIn(rows.Where(row => row.CanGetAccount)),
+            CountPeople(rows.Where(row => row.CanGetAccount)),
             all.Count(row => row.IsOpen),
-            PeopleIn(FilterByState(all, Waiting)),
+            CountPeople(FilterByState(all, Waiting)),
             all.Count,
             all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
             handOuts.AvailableMethods,
-            PeopleIn(FilterByState(all, Unconfirmed))
+            CountPeople(FilterByState(all, Unconfirmed))
         );
 
-        static int PeopleIn(IEnumerable<PostRow> posts) => posts.DistinctBy(row => row.Person).Count();
+        static int CountPeople(IEnumerable<PostRow> posts) => posts.DistinctBy(row => row.Person).Count();
     }
 
     /// <summary>The same rows as <see cref="ListAsync"/>, without paging.</summary>
@@ -157,14 +157,14 @@ public sealed class PostQueries(
             _ => rows,
         };
 
-    /// <param name="withLower">false: only the posts of that organisation itself</param>
-    internal async Task<List<PostRow>> RowsAsync(int? within, ViewContext context, bool withLower = true)
+    /// <param name="includeDescendants">false: only the posts of that organisation itself</param>
+    internal async Task<List<PostRow>> RowsAsync(int? within, ViewContext context, bool includeDescendants = true)
     {
         var directory = context.Organisations;
         var today = context.Today;
         var offered = await OfferedPostsAsync(directory);
         var start = QueryValues.Organisation("organisation", within, directory) ?? directory.Root;
-        var places = withLower ? directory.WithinAt(start, today) : [start];
+        var places = includeDescendants ? directory.WithinAt(start, today) : [start];
         var rows = new List<PostRow>();
         foreach (var place in places.Where(organisation => directory.Get(organisation).Exists(today)))
         {
@@ -196,7 +196,7 @@ public sealed class PostQueries(
         {
             // Vacant posts of a province that does not use the system are listed only when the list is filtered by
             // organisation.
-            if (within is null && directory.IsOutside(place, today))
+            if (within is null && directory.IsProvinceOutsideSystem(place, today))
                 return false;
             if (role != Roles.OrganisationOfficer)
                 return RequiredRoles.Contains(role);

@@ -35,8 +35,8 @@ internal static class PostRules
                 $"The post of {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} does not exist in "
                     + $"this type of organisation ({OrganisationTypes.LabelOf(type).En.ToLowerInvariant()})."
             );
-        if (FaultOfState(state) is { } hasLeft)
-            return hasLeft;
+        if (FaultOfState(state) is { } stateRefusal)
+            return stateRefusal;
         return directory
             .AllPostsOf(post.Person)
             .Any(held =>

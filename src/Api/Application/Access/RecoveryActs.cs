@@ -47,12 +47,12 @@ public sealed record ReplaceDevice(PersonId Person, string Stamp) : UserAct(Pers
     public override bool IsOwn => true;
 
     /// <summary>A code never takes the place of a password that exists, or of an authenticator app.</summary>
-    public static bool IsOpenTo(Account account) =>
+    public static bool IsAllowedFor(Account account) =>
         account is { Enabled: true, HasNoPassword: true, SecondFactor: null };
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
         new(
-            context.Account is { } account && IsOpenTo(account) && account.Stamp == Stamp
+            context.Account is { } account && IsAllowedFor(account) && account.Stamp == Stamp
                 ? context.SaveAndSignOut(account.Recovered())
                 : NoAccount
         );
@@ -89,8 +89,8 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
             return WrongCode;
         var cell = (await context.Changes.PersonAsync(Person))!.Value.Cell;
         var confirmers = new Approvers(context.Directory, context.Today).ConfirmersOf(account, cell);
-        var isServer = context.By.Person is null;
-        if (!isServer && !confirmers.Any(post => post.Person == context.By.Person))
+        var isServerOperator = context.By.Person is null;
+        if (!isServerOperator && !confirmers.Any(post => post.Person == context.By.Person))
             return NotAConfirmer;
         return context.By.IsUnconfirmed
             ? Refusals.Unconfirmed

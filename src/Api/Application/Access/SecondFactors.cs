@@ -103,17 +103,17 @@ public sealed class SecondFactors(
     public static bool IsRecoveryCode(SecondFactor factor, string code) => RecoveryHashOf(factor, code) is not null;
 
     /// <summary>Uses a code up. Of two requests with the same code, only one gets true, on whichever hosts they arrive.</summary>
-    public Task<bool> UseAsync(Account account, string code, SignInOrigin origin) =>
+    public Task<bool> TryUseCodeAsync(Account account, string code, SignInOrigin origin) =>
         database.RunAsync(
             async transaction =>
             {
                 var current = (await HeldFactors.LockAsync(transaction, account))?.Account;
                 if (current?.SecondFactor is not { } before || AfterUse(before, code) is not { } after)
                     return false;
-                List<Call> calls = [AccountStore.Putting(current with { SecondFactor = after })];
+                List<Call> calls = [AccountStore.BuildSaveCall(current with { SecondFactor = after })];
                 if (IsRecoveryCode(before, code))
                 {
-                    calls.Add(await log.AddingAsync(transaction, SignInAudit.RecoveryCodeUsed, current, origin));
+                    calls.Add(await log.BuildEntryCallAsync(transaction, SignInAudit.RecoveryCodeUsed, current, origin));
                 }
                 await transaction.CommitAsync(calls);
                 return true;
@@ -127,8 +127,8 @@ public sealed class SecondFactors(
         var key = new AuthenticatorKey(database.Cipher.Decrypt(factor.Secret));
         if (key.TimeStepOf(code, clock.Real) is { } step && step > factor.LastStep)
             return factor with { LastStep = step };
-        var used = RecoveryHashOf(factor, code);
-        return used is null ? null : factor with { RecoveryHashes = factor.RecoveryHashes.Remove(used) };
+        var usedHash = RecoveryHashOf(factor, code);
+        return usedHash is null ? null : factor with { RecoveryHashes = factor.RecoveryHashes.Remove(usedHash) };
     }
 
     private static string? RecoveryHashOf(SecondFactor factor, string code) =>
@@ -144,16 +144,16 @@ public sealed class SecondFactors(
                 return ChangedMeanwhile;
             if (held.RefusalToChangeIn(owner.Session, options.Value) is { } refusal)
                 return refusal;
-            var added = factor is null ? before : held.AfterAddingIn(owner.Session!, options.Value, clock.Real);
+            var added = factor is null ? before : held.AccountAfterAddingFactor(owner.Session!, options.Value, clock.Real);
             var after = added with { SecondFactor = factor, Stamp = Credentials.NewStamp() };
             var change = factor is null ? AccountChange.AppRemoved : AccountChange.AppSet;
             await transaction.CommitAsync([
-                AccountStore.Putting(after),
-                PasskeyStore.DroppingLost(before),
-                PasskeyStore.Keeping(before, after),
-                CalendarFeedStore.Keeping(before, after),
-                SessionStore.MarkingSecondFactor(owner.Session!),
-                .. await log.AnnouncingAsync(transaction, owner, change, after, origin),
+                AccountStore.BuildSaveCall(after),
+                PasskeyStore.BuildDeleteLostCall(before),
+                PasskeyStore.BuildKeepCall(before, after),
+                CalendarFeedStore.BuildKeepFeedCall(before, after),
+                SessionStore.BuildMarkSecondFactorCall(owner.Session!),
+                .. await log.BuildChangeNoticeCallsAsync(transaction, owner, change, after, origin),
             ]);
             return after;
         }

@@ -30,7 +30,7 @@ public sealed record SessionsView(IReadOnlyList<SessionView> Items, PastSignInVi
 public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, Sessions sessions, CaseClock clock)
 {
     /// <summary>This session comes first and tokens come last, because a program may have hundreds.</summary>
-    public async Task<SessionsView> OwnAsync(Viewer viewer)
+    public async Task<SessionsView> ListForViewerAsync(Viewer viewer)
     {
         var stored = await store.ListForAccountAsync(viewer.Account);
         var open = stored

@@ -37,21 +37,21 @@ public sealed class Sessions(
         database.RunAsync(
             async transaction =>
             {
-                var number = await AuditLog.LockAsync(transaction);
-                var session = New(method.Kind, origin) with
+                var auditEntryNumber = await AuditLog.LockAsync(transaction);
+                var session = NewSession(method.Kind, origin) with
                 {
                     UserName = account.UserName,
                     Stamp = account.Stamp,
-                    AuditEntry = number,
+                    AuditEntry = auditEntryNumber,
                     HasSecondFactor = method.HasSecondFactor,
                     Passkey = method.Passkey,
                 };
                 if (isOwnDevice && MayMarkOwnDevice(session))
-                    session = OnOwnDevice(session);
+                    session = AsOwnDeviceSession(session);
                 await transaction.CommitAsync([
-                    SessionStore.DroppingExpired(session.BeganAt),
-                    store.Adding(session, method.IdToken),
-                    await signInLog.AddingAsync(transaction, SignInAudit.SignedIn, account, origin),
+                    SessionStore.BuildDeleteExpiredCall(session.BeganAt),
+                    store.BuildAddCall(session, method.IdToken),
+                    await signInLog.BuildEntryCallAsync(transaction, SignInAudit.SignedIn, account, origin),
                 ]);
                 return session;
             },
@@ -61,8 +61,8 @@ public sealed class Sessions(
     /// <summary>Keeps the id_token of a person who signed in at the provider, until that person has named an account here.</summary>
     public async Task<Session> BeginWithoutAccountAsync(SignInOrigin origin, string idToken)
     {
-        var session = New(SessionKind.Provider, origin);
-        await database.WriteAsync([store.Adding(session, idToken)]);
+        var session = NewSession(SessionKind.Provider, origin);
+        await database.WriteAsync([store.BuildAddCall(session, idToken)]);
         return session;
     }
 
@@ -80,11 +80,11 @@ public sealed class Sessions(
 
     /// <summary>The caller has checked a code or a passkey of the session's account.</summary>
     public Task MarkSecondFactorAsync(Session session, string? passkey) =>
-        database.WriteAsync([SessionStore.MarkingSecondFactor(session, passkey)]);
+        database.WriteAsync([SessionStore.BuildMarkSecondFactorCall(session, passkey)]);
 
     public async Task<Session> MarkOwnDeviceAsync(Session session)
     {
-        var marked = OnOwnDevice(session);
+        var marked = AsOwnDeviceSession(session);
         await store.MarkOwnDeviceAsync(marked);
         return marked;
     }
@@ -106,7 +106,7 @@ public sealed class Sessions(
     public async Task<int> EndFromProviderAsync(string issuer, string? subject, Func<string, bool> matchesIdToken)
     {
         var candidates = await store.FromProviderAsync(issuer, subject);
-        Call[] drops = [.. candidates.Where(session => matchesIdToken(session.IdToken)).Select(SessionStore.Dropping)];
+        Call[] drops = [.. candidates.Where(session => matchesIdToken(session.IdToken)).Select(SessionStore.BuildDeleteCall)];
         return drops is [] ? 0 : (await database.WriteAsync(drops)).Sum();
     }
 
@@ -143,7 +143,7 @@ public sealed class Sessions(
 
     private TimeSpan OwnDeviceTime => TimeSpan.FromDays(OwnDeviceDays);
 
-    private Session OnOwnDevice(Session session) =>
+    private Session AsOwnDeviceSession(Session session) =>
         session with
         {
             IsOwnDevice = true,
@@ -153,7 +153,7 @@ public sealed class Sessions(
     private TimeSpan Since(Instant instant) =>
         TimeSpan.FromMilliseconds(clock.Real.Milliseconds - instant.Milliseconds);
 
-    private Session New(SessionKind kind, SignInOrigin origin)
+    private Session NewSession(SessionKind kind, SignInOrigin origin)
     {
         var now = clock.Real;
         var lifetime = kind == SessionKind.Token ? TokenLifetime : TimeSpan.FromHours(options.Value.SessionHours);

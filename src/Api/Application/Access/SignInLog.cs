@@ -28,11 +28,11 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
                 // Every failure takes the lock and commits, so that unknown names are not answered faster.
                 await AuditLog.LockAsync(transaction);
                 var recorded = await SignInLogStore.CountSinceSignInAsync(transaction, account?.Person, act.Code);
-                var most = account is null ? MaxFailuresOfUnknownNames : MaxFailuresOfAccount;
+                var limit = account is null ? MaxFailuresOfUnknownNames : MaxFailuresOfAccount;
                 List<Call> entries = [];
                 var entry = EntryOf(account, origin);
-                if (recorded < most)
-                    entries.Add(await AuditLog.AddingAsync(transaction, clock.Now, by: null, byName: "", act, entry));
+                if (recorded < limit)
+                    entries.Add(await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by: null, byName: "", act, entry));
                 await transaction.CommitAsync(entries);
                 return entries.Count;
             },
@@ -40,13 +40,13 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
         );
 
     /// <summary>Returns the call that logs something that the owner of an account did.</summary>
-    internal Task<Call> AddingAsync(ITransaction transaction, AuditAct act, Account owner, SignInOrigin origin) =>
-        AuditLog.AddingAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
+    internal Task<Call> BuildEntryCallAsync(ITransaction transaction, AuditAct act, Account owner, SignInOrigin origin) =>
+        AuditLog.BuildAddCallsAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
 
     /// <summary>
     /// Returns the calls that log a change to an account's sign-in methods and email the owner about it.
     /// </summary>
-    internal async Task<Call[]> AnnouncingAsync(
+    internal async Task<Call[]> BuildChangeNoticeCallsAsync(
         ITransaction transaction,
         Viewer by,
         AccountChange change,
@@ -55,7 +55,7 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
     )
     {
         var number = await AuditLog.LockAsync(transaction);
-        var entry = await AuditLog.AddingAsync(
+        var entry = await AuditLog.BuildAddCallsAsync(
             transaction,
             clock.Now,
             by.Person,
@@ -67,7 +67,7 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
             return [entry];
         var key = $"{MailKinds.Account}/{number}/{owner.Person}";
         var mail = new AccountMail(change.News);
-        return [entry, outbox.Queuing(key, MailKinds.Account, owner.Person, owner.Name, mail, clock.Now)];
+        return [entry, outbox.BuildQueueCall(key, MailKinds.Account, owner.Person, owner.Name, mail, clock.Now)];
     }
 
     public Task<long> CountLostDevicesAsync(Account account) => store.CountAsync(account.Person, SignInActs.DeviceLost);

@@ -22,23 +22,23 @@ public sealed class SlipLinks(
     AccountStore accounts,
     ReferenceDataCache referenceData,
     Sessions sessions,
-    MailLinks addresses,
+    MailLinks links,
     CaseClock clock
 )
 {
     private const int DotsPerSquare = 4;
 
-    private static readonly TimeSpan SecondTap = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan SecondTapWindow = TimeSpan.FromMinutes(1);
 
     /// <summary>Whether slips have a QR code.</summary>
-    public bool AreOffered => addresses.HasAddress && sessions.OwnDeviceDays > 0;
+    public bool AreOffered => links.HasAddress && sessions.OwnDeviceDays > 0;
 
     public static string PathOf(PersonId person, string password) => $"/sign-in?slip={person.Value}-{password}";
 
     /// <summary>A PNG picture.</summary>
     public byte[] QrCodeOf(PersonId person, string password) =>
         PngByteQRCodeHelper.GetQRCode(
-            addresses.GetUrl(PathOf(person, password)),
+            links.GetUrl(PathOf(person, password)),
             QRCodeGenerator.ECCLevel.M,
             DotsPerSquare
         );
@@ -58,10 +58,10 @@ public sealed class SlipLinks(
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{slip} {page}")), 0, 16);
 
     /// <summary>The account, if this page has just used the slip. After a second tap, a browser drops the first answer and its cookie.</summary>
-    public async Task<Account?> JustUsedAsync(string slip, string page) =>
+    public async Task<Account?> FindIfJustUsedAsync(string slip, string page) =>
         await AccountOfAsync(slip) is { Enabled: true, HasNoPassword: true } account
         && account.Stamp == StampOf(slip, page)
-        && account.WasVouchedForWithin(SecondTap, clock.Real)
+        && account.WasVouchedForWithin(SecondTapWindow, clock.Real)
             ? account
             : null;
 

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Access;
 /// <param name="name">the person's name</param>
 /// <param name="state">the person's membership state</param>
 /// <param name="hash">the hash of the password that the act sets</param>
-/// <param name="oneTimeEnd">when a one-time password that is given out now expires</param>
+/// <param name="oneTimeExpiresAt">when a one-time password that is given out now expires</param>
 internal sealed class UserActContext(
     AccessGuard guard,
     PersonId person,
@@ -20,7 +20,7 @@ internal sealed class UserActContext(
     Account? account,
     DateOnly today,
     string? hash,
-    Instant oneTimeEnd,
+    Instant oneTimeExpiresAt,
     UserChanges changes
 )
 {
@@ -42,7 +42,7 @@ internal sealed class UserActContext(
 
     public void Warn(string vi, string en) => Warnings.Add(new(vi, en));
 
-    public void WarnOfPast(DateOnly from)
+    public void WarnIfInPast(DateOnly from)
     {
         if (from >= today)
             return;
@@ -96,7 +96,7 @@ internal sealed class UserActContext(
             );
             changes.Log(UserAudit.SubjectUnlinked, new(person, name, stored.UserName));
         }
-        return SaveAccount(guard.WithOneTimePassword(stored, hash, oneTimeEnd));
+        return SaveAccount(guard.WithOneTimePassword(stored, hash, oneTimeExpiresAt));
     }
 
     /// <summary>Whether there is another administrator from that day on, whose post has no end date and who can sign in.</summary>

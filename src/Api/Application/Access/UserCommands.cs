@@ -25,17 +25,17 @@ public sealed class UserCommands(
     CaseClock clock,
     Rerouting rerouting,
     CaseRunner runner,
-    TwoPersonRule rule
+    TwoPersonRule twoPersonRule
 )
 {
     /// <summary>Returns the refusal or the warnings that the act would produce. Changes nothing.</summary>
     public Task<UserActResult> PreviewAsync(ActingUser by, UserAct act) =>
-        rule.GuardAsync(by, guard => RunAsync(guard, act, null, write: false));
+        twoPersonRule.GuardAsync(by, guard => RunAsync(guard, act, null, write: false));
 
     /// <summary>Performs the act. A repeated request with the same key has no further effect.</summary>
     public async Task<UserActResult> DoAsync(ActingUser by, UserAct act, Idempotency? idempotency = null)
     {
-        var result = await rule.GuardAsync(by, guard => RunAsync(guard, act, idempotency, write: true));
+        var result = await twoPersonRule.GuardAsync(by, guard => RunAsync(guard, act, idempotency, write: true));
         if (result.Refusal is null && !result.Repeated)
         {
             await referenceData.RefreshAsync();
@@ -50,7 +50,7 @@ public sealed class UserCommands(
     /// </summary>
     public async Task<UserActResult> CreateFirstAdministratorAsync(string userName, string name)
     {
-        var wanted = AccountStore.Key(userName);
+        var wanted = AccountStore.NormalizeUserName(userName);
         if (!UserNames.IsValid(wanted))
             return UserActResult.Refused(CreateAccount.BadUserName);
         var password = NewPassword.OneTime();
@@ -109,7 +109,7 @@ public sealed class UserCommands(
             .ToArray();
         if (
             administrators
-                .Where(account => userName is null || account.UserName == AccountStore.Key(userName))
+                .Where(account => userName is null || account.UserName == AccountStore.NormalizeUserName(userName))
                 .ToArray()
             is [var only]
         )

@@ -80,10 +80,10 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         return new([.. page.Items.Select(row => View(row, context))], page.Next);
     }
 
-    public async Task<IReadOnlyList<UserView>> WithoutAccountAsync(Viewer viewer, string words, Language language)
+    public async Task<IReadOnlyList<UserView>> WithoutAccountAsync(Viewer viewer, string searchText, Language language)
     {
         var context = views.Context(viewer, language);
-        return [.. (await users.WithoutAccountAsync(words, MaxFound + 1)).Select(row => View(row, context))];
+        return [.. (await users.WithoutAccountAsync(searchText, MaxFound + 1)).Select(row => View(row, context))];
     }
 
     /// <summary>
@@ -93,7 +93,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
     public async Task<IReadOnlyList<UserView>> ColleaguesAsync(
         Viewer viewer,
         PersonId person,
-        string words,
+        string searchText,
         Language language
     )
     {
@@ -101,7 +101,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         var units = viewer.Administrator ? null : await UnitPathsAsync(person, context);
         return
         [
-            .. (await users.AccountsAsync(new UserFilter(words, Enabled: true, units, Size: MaxFound + 2)))
+            .. (await users.AccountsAsync(new UserFilter(searchText, Enabled: true, units, Size: MaxFound + 2)))
                 .Items.Where(row => row.Person != person)
                 .Select(row => View(row, context)),
         ];
@@ -149,7 +149,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
     {
         OrganisationId[] committees =
         [
-            .. viewer.Posts.Where(post => GuardedPosts.Approves(post.Role)).Select(post => post.Organisation),
+            .. viewer.Posts.Where(post => GuardedPosts.CanApprove(post.Role)).Select(post => post.Organisation),
         ];
         string[] commonActs =
         [

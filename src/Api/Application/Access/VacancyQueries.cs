@@ -15,7 +15,7 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
 {
     private const int MaxExamples = 3;
 
-    private static readonly Text Above = new(" cấp trên", " at the level above");
+    private static readonly Text LevelAboveSuffix = new(" cấp trên", " at the level above");
 
     private sealed record CacheKey(long Version, DateOnly Day);
 
@@ -31,7 +31,7 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
         return [.. vacant.Select(ViewOf)];
 
         string NameOf((string Role, bool IsAbove) post) =>
-            tree.Roles.LabelOf(post.Role).In(language) + (post.IsAbove ? Above.In(language) : "");
+            tree.Roles.LabelOf(post.Role).In(language) + (post.IsAbove ? LevelAboveSuffix.In(language) : "");
 
         VacancyView ViewOf(VacantPost post)
         {

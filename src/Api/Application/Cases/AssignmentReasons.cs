@@ -10,11 +10,11 @@ internal static class AssignmentReasons
     /// <summary>The engine's value for an assignee who has the task by name, not by post.</summary>
     private const string AsPerson = "person";
 
-    public static string Describe(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)
+    public static string Describe(ImmutableArray<Assignee> assignees, bool isConfirmer, ViewContext context)
     {
         if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } assignment)
-            return Waiting(assignees.Select(assignee => assignee.Role), context);
-        return confirms
+            return DescribeWaitingFor(assignees.Select(assignee => assignee.Role), context);
+        return isConfirmer
             ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were chosen to confirm the result")
             : Describe(assignment.Role, assignment.How, context);
     }
@@ -47,7 +47,7 @@ internal static class AssignmentReasons
     }
 
     /// <summary>For a row of a list: "thay bí thư chi bộ". Null unless the viewer works in somebody's place.</summary>
-    public static string? InBrief(string role, string? how, ViewContext context)
+    public static string? DescribeBriefly(string role, string? how, ViewContext context)
     {
         var post = context.RoleInSentence(role);
         return how switch
@@ -61,7 +61,7 @@ internal static class AssignmentReasons
     }
 
     /// <summary>"đang chờ bí thư đảng ủy".</summary>
-    public static string Waiting(IEnumerable<string> roles, ViewContext context)
+    public static string DescribeWaitingFor(IEnumerable<string> roles, ViewContext context)
     {
         var names = string.Join(context.Say(", ", " or the "), roles.Distinct().Select(context.RoleInSentence));
         return names.Length == 0 ? "" : context.Say($"đang chờ {names}", $"waiting for the {names}");

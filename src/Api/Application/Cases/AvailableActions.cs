@@ -28,7 +28,7 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
             (offered.Suspend || offered.Resume)
             && (
                 context.Viewer.Administrator
-                || CaseActionViews.HasWork(found.State, context)
+                || CaseActionViews.ViewerHasTask(found.State, context)
                 || await HasPermissionAsync(probe, found)
             );
 
@@ -36,14 +36,14 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         foreach (var interrupt in offered.Interrupts)
         {
             var raise = new RaiseInterrupt(interrupt.Id, DummyReason, today) { By = by };
-            var isPermitted = IsPermitted(named => named.Id == interrupt.Id);
+            var isPermitted = IsPermittedAsManager(named => named.Id == interrupt.Id);
             if (await IsApplicableAsync(raise, found) && (isPermitted || await HasPermissionAsync(raise, found)))
                 interrupts.Add(interrupt);
         }
         var mayWithdraw =
             offered.Withdraw
             && (
-                IsPermitted(named => named.Command == "withdraw")
+                IsPermittedAsManager(named => named.Command == "withdraw")
                 || await HasPermissionAsync(new Withdraw(DummyReason, today) { By = by }, found)
             );
         var narrowed = offered with
@@ -55,8 +55,8 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         return mayManageCase ? narrowed : narrowed with { Suspend = false, Resume = false, Move = false, Moves = [] };
 
         // a workflow may reserve an interrupt for some of those who manage the case, or allow it to others
-        bool IsPermitted(Func<Interrupt, bool> isMeant) =>
-            mayManageCase && found.Definition.Interrupts.Where(isMeant).All(named => named.IsForAnyHandler);
+        bool IsPermittedAsManager(Func<Interrupt, bool> matches) =>
+            mayManageCase && found.Definition.Interrupts.Where(matches).All(named => named.IsForAnyHandler);
     }
 
     private async Task<bool> HasPermissionAsync(Command command, FoundCase found) =>

@@ -55,8 +55,8 @@ internal static class BindingDeadlines
     }
 
     /// <summary>No deadline applies while a case is suspended.</summary>
-    public static DeadlineView? Paused(DeadlineView? own, ViewContext context) =>
-        own is null ? null : own with { State = DeadlineViews.Paused, Words = context.Say("Tạm dừng", "Paused") };
+    public static DeadlineView? AsPaused(DeadlineView? deadline, ViewContext context) =>
+        deadline is null ? null : deadline with { State = DeadlineViews.Paused, Words = context.Say("Tạm dừng", "Paused") };
 
     /// <summary>Returns a sentence about a statutory limit that is at risk, or a statutory span that has passed. Otherwise null.</summary>
     public static string? Warning(WorkItem item, CaseState @case, Definition definition, ViewContext context)
@@ -75,7 +75,7 @@ internal static class BindingDeadlines
         if ((risk?.Limit ?? passed) is not { } limit)
             return null;
         var name = context.Say(LimitWords.Name(limit, definition));
-        var left = context.Say(LimitWords.Left(limit.DaysLeft(today, calendar))).ToLowerInvariant();
+        var daysLeftText = context.Say(LimitWords.DescribeDaysLeft(limit.DaysLeft(today, calendar))).ToLowerInvariant();
         var isExcused = @case.Deadlines.Values.Any(span =>
             span.IsSpan && span.Of == limit.Of && span.IsExcusedOn(today)
         );
@@ -85,6 +85,6 @@ internal static class BindingDeadlines
                 "A rule was corrected, so this does not count as late yet."
             )
             : risk?.Words.In(context.Language);
-        return $"{name}: {limit.Due.Print()}, {left}. {remark}".TrimEnd();
+        return $"{name}: {limit.Due.Print()}, {daysLeftText}. {remark}".TrimEnd();
     }
 }

@@ -22,7 +22,7 @@ internal static class CaseActionViews
         @case.Subject.Person != context.Viewer.Person
         && (
             context.Viewer.Administrator
-            || HasWork(@case, context)
+            || ViewerHasTask(@case, context)
             || definition.RequestRole is RequestRole.Asks
                 && RequestRights
                     .CommitteesOf(context.Viewer.Person, context.Organisations, context.Today)
@@ -30,39 +30,39 @@ internal static class CaseActionViews
             || StartPermissions.ViewerCouldHaveOpened(@case, definition, context)
         );
 
-    public static bool HasWork(CaseState @case, ViewContext context) =>
+    public static bool ViewerHasTask(CaseState @case, ViewContext context) =>
         @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person));
 
     public static CaseActsView Build(CaseState @case, Definition definition, ViewContext context)
     {
-        var open = !@case.IsClosed;
-        var running = @case.Status == CaseStatus.Running;
+        var isOpen = !@case.IsClosed;
+        var isRunning = @case.Status == CaseStatus.Running;
         var mayManage = MayManage(@case, definition, context);
-        var hasTask = HasWork(@case, context);
+        var hasTask = ViewerHasTask(@case, context);
         var isSubject = @case.Subject.Person == context.Viewer.Person;
         var isAttended = @case.WorkItems.Values.Any(item => !definition.Step(item.Step).IsUnattended);
-        var interrupts = running ? AvailableFor("event").DistinctBy(interrupt => interrupt.Id) : [];
+        var interrupts = isRunning ? AvailableFor("event").DistinctBy(interrupt => interrupt.Id) : [];
         return new CaseActsView(
-            Withdraw: open && AvailableFor("withdraw").Any(),
-            Suspend: running && mayManage,
+            Withdraw: isOpen && AvailableFor("withdraw").Any(),
+            Suspend: isRunning && mayManage,
             Resume: @case.Status == CaseStatus.Suspended && mayManage,
-            Reassign: open && !isSubject && (context.Viewer.Administrator || hasTask) && isAttended,
+            Reassign: isOpen && !isSubject && (context.Viewer.Administrator || hasTask) && isAttended,
             Comment: !isSubject,
-            Move: open && mayManage && definition.RequestRole is null,
-            TickDossier: open && !isSubject && (mayManage || hasTask),
-            ExtendDeadline: running
+            Move: isOpen && mayManage && definition.RequestRole is null,
+            TickDossier: isOpen && !isSubject && (mayManage || hasTask),
+            ExtendDeadline: isRunning
                 && @case.Deadlines.Values.Any(deadline =>
                     DeadlineViews.Build(deadline, @case, definition, context).MayExtend
                 ),
             Repair: context.Viewer.Administrator && !@case.Class.IsNeedToKnow() && @case.Faults.Any(),
-            TakeBack: running && @case.Last is { } last && last.By == context.Viewer.Person
+            TakeBack: isRunning && @case.Last is { } last && last.By == context.Viewer.Person
                 ? new WorkItemKey(@case.Id, last.WorkItem).ToString()
                 : null,
             Interrupts: [.. interrupts.Select(interrupt => Interrupt(interrupt, NoOptions, context))]
         )
         {
             Withdrawal =
-                running && AvailableFor("withdraw").FirstOrDefault() is { } withdrawal
+                isRunning && AvailableFor("withdraw").FirstOrDefault() is { } withdrawal
                     ? Interrupt(withdrawal, NoOptions, context)
                     : null,
             Reopen = @case.Missed is not null && mayManage,
@@ -79,7 +79,7 @@ internal static class CaseActionViews
                 && (mayManage || hasTask || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),
             AskRepair = JointRepairs.MayPropose(@case, context.Viewer) && @case.Faults.Any(),
             Moves =
-                running && mayManage
+                isRunning && mayManage
                     ? [.. AvailableFor("move").Select(interrupt => Interrupt(interrupt, NoOptions, context))]
                     : [],
         };
@@ -124,7 +124,7 @@ internal static class CaseActionViews
                             [
                                 .. found
                                     .Select(option =>
-                                        OfferedPeople.Marked(option, path, interrupt.Fields, context.Names())
+                                        OfferedPeople.MarkNamesakes(option, path, interrupt.Fields, context.Names())
                                     )
                                     .Select(option => new OptionView(option.Id, context.Say(option.Label))),
                             ]

@@ -95,17 +95,17 @@ public sealed class CaseCommands(
 
     /// <summary>
     /// Sends a command to a case that the viewer can see. In a running case, the viewer must pass <paramref
-    /// name="may"/> or be allowed to manage the case. The engine makes all other checks.
+    /// name="isOffered"/> or be allowed to manage the case. The engine makes all other checks.
     /// </summary>
     public async Task<CommandResult> RunAsync(
         Viewer viewer,
         CaseId id,
         Func<Actor, Command> command,
-        Func<CaseActsView, bool> may,
+        Func<CaseActsView, bool> isOffered,
         Idempotency? idempotency = null
     )
     {
-        var authorised = await AuthoriseAsync(viewer, id, may);
+        var authorised = await AuthoriseAsync(viewer, id, isOffered);
         if (authorised.IsRefused)
             return CommandResult.Refused(authorised.Refusal);
         var (found, by) = authorised.Value;
@@ -142,10 +142,10 @@ public sealed class CaseCommands(
         Viewer viewer,
         CaseId id,
         Func<Actor, Command> command,
-        Func<CaseActsView, bool> may
+        Func<CaseActsView, bool> isOffered
     )
     {
-        var authorised = await AuthoriseAsync(viewer, id, may);
+        var authorised = await AuthoriseAsync(viewer, id, isOffered);
         if (authorised.IsRefused)
             return authorised.Refusal;
         var (found, by) = authorised.Value;
@@ -157,11 +157,11 @@ public sealed class CaseCommands(
         Viewer viewer,
         CaseId id,
         Func<Actor, Command> command,
-        Func<CaseActsView, bool> may,
+        Func<CaseActsView, bool> isOffered,
         Language language
     )
     {
-        var authorised = await AuthoriseAsync(viewer, id, may);
+        var authorised = await AuthoriseAsync(viewer, id, isOffered);
         if (authorised.IsRefused)
             return [];
         var (found, by) = authorised.Value;
@@ -172,7 +172,7 @@ public sealed class CaseCommands(
     /// <summary>
     /// Returns the interrupt that the command would raise now, with its fields. Null if none fits or the viewer may not see it.
     /// </summary>
-    public async Task<InterruptView?> InterruptAsync(
+    public async Task<InterruptView?> FindInterruptAsync(
         Viewer viewer,
         CaseId id,
         Func<Actor, InterruptCommand> command,
@@ -194,7 +194,7 @@ public sealed class CaseCommands(
     private async Task<Result<(FoundCase Found, Actor By)>> AuthoriseAsync(
         Viewer viewer,
         CaseId id,
-        Func<CaseActsView, bool> may
+        Func<CaseActsView, bool> isOffered
     )
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
@@ -206,7 +206,7 @@ public sealed class CaseCommands(
         // permission is checked only for a running case; in other states the engine says why it refuses the action
         if (
             found.State.Status == CaseStatus.Running
-            && !may(CaseActionViews.Build(found.State, definition, context))
+            && !isOffered(CaseActionViews.Build(found.State, definition, context))
             && !CaseActionViews.MayManage(found.State, definition, context)
         )
             return Refusal.NotAllowed;
@@ -257,11 +257,11 @@ public sealed class CaseCommands(
         if (born is null && !string.IsNullOrWhiteSpace(request.BirthDate))
             return Refusal.Invalid(
                 "subject.birthDate",
-                $"Ngày sinh: {TypedDay.Wrong(request.BirthDate).Vi}",
-                $"Date of birth: {TypedDay.Wrong(request.BirthDate).En}"
+                $"Ngày sinh: {TypedDay.ExplainError(request.BirthDate).Vi}",
+                $"Date of birth: {TypedDay.ExplainError(request.BirthDate).En}"
             );
         PersonId? person = request.Id is { } id ? new PersonId(id) : null;
         var facts = new SubjectFacts { BirthDate = born, Cell = organisation };
-        return new Subject(Subject.Applicant, person, null, MemberActs.Tidy(request.Name)) { Facts = facts };
+        return new Subject(Subject.Applicant, person, null, MemberActs.NormalizeName(request.Name)) { Facts = facts };
     }
 }

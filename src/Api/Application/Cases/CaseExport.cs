@@ -99,26 +99,26 @@ internal sealed class CaseExport(
                     .. query.Procedure is { } procedure
                         ? [referenceData.Current.Definitions.Latest(procedure)?.Name ?? new Text(procedure)]
                         : Array.Empty<Text>(),
-                    .. State(query.State, context),
+                    .. StateFilterLabels(query.State, context),
                     .. query.InTrouble ? [new Text("có lỗi", "with errors")] : Array.Empty<Text>(),
-                    .. Day("mở từ", "opened from", query.From),
-                    .. Day("mở đến", "opened up to", query.To),
+                    .. DayFilterLabels("mở từ", "opened from", query.From),
+                    .. DayFilterLabels("mở đến", "opened up to", query.To),
                     .. filter.SearchLabels,
                 ],
             }
         );
     }
 
-    private static Text[] State(string? state, ViewContext context)
+    private static Text[] StateFilterLabels(string? state, ViewContext context)
     {
         if (ClosingReasons.NameOf(state) is { } reason)
             return [context.InBothLanguages(words => words.Say(reason).ToLowerInvariant())];
-        return CaseQueries.Status(state) is { } status
+        return CaseQueries.ParseStatus(state) is { } status
             ? [context.InBothLanguages(words => CaseLabels.State(status, words).ToLowerInvariant())]
             : [];
     }
 
-    private static Text[] Day(string vi, string en, DateOnly? day) =>
+    private static Text[] DayFilterLabels(string vi, string en, DateOnly? day) =>
         day is { } known ? [new($"{vi} {known.Print()}", $"{en} {known.Print()}")] : [];
 
     private async Task<Page<Line>?> PageAsync(Viewer viewer, CaseQuery query, CancellationToken cancel)

@@ -66,7 +66,7 @@ internal static class CaseLabels
     /// <summary>Turns a rule id into the rule's text and source. Any other value is already text and is returned unchanged.</summary>
     public static string? Basis(string? basis, DateOnly on, ViewContext context)
     {
-        if (basis is null || !context.Rules.Knows(basis))
+        if (basis is null || !context.Rules.IsKnown(basis))
             return basis;
         return context.Rules.TryAt(basis, on, out var rule) ? context.Say(rule.ViWithSource, rule.EnWithSource) : null;
     }

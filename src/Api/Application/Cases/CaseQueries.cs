@@ -70,7 +70,7 @@ public sealed class CaseQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        var view = CaseViews.Build(found, context with { Members = ActorsOf(found) });
+        var view = CaseViews.Build(found, context with { Members = ActorNamesOf(found) });
         view = view with { May = await availableActions.NarrowAsync(view.May, found, context) };
         return view.Votes.Count == 0
             ? view
@@ -81,7 +81,7 @@ public sealed class CaseQueries(
     }
 
     /// <summary>Returns the names of everybody who has acted in the case. A mentor holds no post, so is not in the directory.</summary>
-    private static Dictionary<PersonId, string> ActorsOf(FoundCase found) =>
+    private static Dictionary<PersonId, string> ActorNamesOf(FoundCase found) =>
         found
             .Entries.Where(entry => entry.Person is not null)
             .DistinctBy(entry => entry.Person)
@@ -197,7 +197,7 @@ public sealed class CaseQueries(
         }
         var rows = page
             .Items.GroupBy(row => RatingOf(row) ?? row.Id)
-            .Select(members => members.Count() == 1 ? members.Single() : CellRatings.RowOf([.. members], language));
+            .Select(members => members.Count() == 1 ? members.Single() : CellRatings.CombineRows([.. members], language));
         return new([.. rows], page.Next);
 
         string? RatingOf(CaseRowView row) =>
@@ -206,7 +206,7 @@ public sealed class CaseQueries(
 
     /// <summary>Whether a procedure is the rating of a cell's members.</summary>
     public bool IsRating(string procedure) =>
-        views.Definitions.Latest(procedure) is { } definition && CellRatings.Covers(definition);
+        views.Definitions.Latest(procedure) is { } definition && CellRatings.IsCellRating(definition);
 
     public async Task<Page<DeadlineRowView>> DeadlinesAsync(Viewer viewer, DeadlineQuery query, Language language)
     {
@@ -308,7 +308,7 @@ public sealed class CaseQueries(
         new(
             Procedure: query.Procedure,
             Organisation: query.Organisation is { } id ? new OrganisationId(id) : null,
-            Status: Status(query.State),
+            Status: ParseStatus(query.State),
             Query: query.Q,
             Cursor: query.Cursor,
             Size: query.Size,
@@ -321,7 +321,7 @@ public sealed class CaseQueries(
             Outcome = ClosingReasons.NameOf(query.State) is null ? null : query.State,
         };
 
-    internal static CaseStatus? Status(string? state) =>
+    internal static CaseStatus? ParseStatus(string? state) =>
         QueryValues.OneOf(
             "state",
             state,

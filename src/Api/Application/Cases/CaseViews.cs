@@ -52,7 +52,7 @@ internal static class CaseViews
             ClosedOn = ClosedOn(@case, entries, definition),
             OpenWorkItems = [.. @case.WorkItems.Values.Select(item => OpenItem(item, @case, definition, context))],
             Meanwhile = found.HiddenStepName is { } activity ? context.Say(activity) : null,
-            Dossier = [.. dossier.Lines.Select(line => WithScans(WithPrinted(line, papers, context), scans))],
+            Dossier = [.. dossier.Lines.Select(line => WithScans(WithPrintedState(line, papers, context), scans))],
             DossierChecked = dossier.Checked,
             DossierRequired = dossier.Required,
             Dates = Dates(@case, definition),
@@ -130,7 +130,7 @@ internal static class CaseViews
     }
 
     /// <summary>A paper that the case has printed is not missing, although nobody has checked it yet.</summary>
-    private static DossierLineView WithPrinted(DossierLineView line, IEnumerable<CasePaper> papers, ViewContext context)
+    private static DossierLineView WithPrintedState(DossierLineView line, IEnumerable<CasePaper> papers, ViewContext context)
     {
         var isPrinted = papers.Any(paper => paper.Definition.Code == line.Code && paper.LapsedOn is null);
         return isPrinted && line.State == DossierState.None
@@ -203,7 +203,7 @@ internal static class CaseViews
             DeadlineViews.FindForTask(item, @case, definition, context),
             item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person),
             AssignmentReasons.Describe(item.Assignees, item.Pending is not null, context),
-            Claimed(item, context),
+            ClaimantOf(item, context),
             Returned(item, definition, context),
             item.Pending is not null
         )
@@ -230,7 +230,7 @@ internal static class CaseViews
         return isRestricted && withAccount.Length > 0 && withAccount.All(context.Unconfirmed.Contains);
     }
 
-    public static AssigneeView? Claimed(WorkItem item, ViewContext context) =>
+    public static AssigneeView? ClaimantOf(WorkItem item, ViewContext context) =>
         item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(assignee => assignee.Person == by) is { } claimant
             ? context.Assignee(claimant)
             : null;
@@ -310,8 +310,8 @@ internal static class CaseViews
     {
         if (vote is not { Sitting: { } sitting, Body: { } body })
             return null;
-        var seesIt = context.Viewer.Sees(context.Organisations.ReachAt(body.Organisation, context.Today));
-        return new(seesIt ? sitting.Case.ToString() : null, sitting.Number);
+        var maySeeSitting = context.Viewer.Sees(context.Organisations.PathPrefixAt(body.Organisation, context.Today));
+        return new(maySeeSitting ? sitting.Case.ToString() : null, sitting.Number);
     }
 
     /// <summary>Returns every counted vote, including lapsed and repeated ones, in the order in which they were entered.</summary>
@@ -335,17 +335,17 @@ internal static class CaseViews
 
         IEnumerable<VoteResultView> ViewsOf(WorkItemCompleted done, int index)
         {
-            var replaced =
+            var isReplaced =
                 counted.Skip(index + 1).Any(later => later.Step == done.Step)
                 || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
             return IsHeldMeeting(done)
-                ? MotionVotes.List(done, definition, replaced, context)
-                : [ViewOf(done, replaced)];
+                ? MotionVotes.List(done, definition, isReplaced, context)
+                : [ViewOf(done, isReplaced)];
         }
 
-        VoteResultView ViewOf(WorkItemCompleted done, bool replaced)
+        VoteResultView ViewOf(WorkItemCompleted done, bool isReplaced)
         {
-            var (all, present, needed, @for) = CountsOf(done)!.Value;
+            var (voteBase, presentNeeded, needed, @for) = CountsOf(done)!.Value;
             var label = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label
                 ?? new Text(done.Outcome);
             return new VoteResultView(
@@ -354,11 +354,11 @@ internal static class CaseViews
                 done.On,
                 context.Say(label),
                 done.Explanation is { } words ? context.Say(words) : "",
-                all,
-                present,
+                voteBase,
+                presentNeeded,
                 needed,
                 @for,
-                replaced
+                isReplaced
             )
             {
                 Sitting = SittingOf(done, context),
@@ -388,8 +388,8 @@ internal static class CaseViews
         int? RecordedCount(string number) => done.Record is { } record ? Value.GetValue(record, number).Whole : null;
         return
             (RecordedCount("base"), RecordedCount("presentNeeded"), RecordedCount("needed"), RecordedCount("sum"))
-                is ({ } all, { } present, { } needed, { } sum)
-            ? (all, present, needed, sum)
+                is ({ } voteBase, { } presentNeeded, { } needed, { } sum)
+            ? (voteBase, presentNeeded, needed, sum)
             : null;
     }
 }

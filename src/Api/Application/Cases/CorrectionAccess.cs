@@ -18,8 +18,8 @@ internal static class CorrectionAccess
         var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
         var step = StepDay.AddTo(found.Definition.Step(sent.Done.Step), found.Definition);
         var fields = CorrectionRights.FieldsOf(step, sent);
-        return [.. fields.Where(IsSeen).Select(field => field.Id)];
+        return [.. fields.Where(IsVisible).Select(field => field.Id)];
 
-        bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);
+        bool IsVisible(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsVisible);
     }
 }

@@ -22,9 +22,9 @@ internal static class DeadlineViews
         var span = deadline.IsSpan ? definition.Spans.FirstOrDefault(candidate => candidate.Id == deadline.Of) : null;
         var name = span?.Name ?? definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
         var calendar = context.CalendarOf(@case.Organisation);
-        var paused = !deadline.IsWait && (deadline.RestingWith is not null || @case.Status == CaseStatus.Suspended);
+        var isPaused = !deadline.IsWait && (deadline.RestingWith is not null || @case.Status == CaseStatus.Suspended);
         var daysLeft =
-            paused && deadline is { Length: not null, KeepsItsDay: false }
+            isPaused && deadline is { Length: not null, KeepsItsDay: false }
                 ? deadline.RestingWith
                     ?? calendar.WorkingDaysBetween(@case.Suspension?.On ?? context.Today, deadline.Due)
                 : calendar.WorkingDaysBetween(context.Today, deadline.Due);
@@ -34,7 +34,7 @@ internal static class DeadlineViews
         var state = StateOf(deadline.Due, daysLeft, context.Today) switch
         {
             _ when deadline.IsWait => Waiting,
-            _ when paused => Paused,
+            _ when isPaused => Paused,
             Late when span is { ComesByItself: true } => Reached,
             var byDate => byDate,
         };
@@ -56,7 +56,7 @@ internal static class DeadlineViews
                     $"Tạm dừng, vẫn là ngày {deadline.Due.Print()}",
                     $"Paused, still due on {deadline.Due.Print()}"
                 )
-                : Words(state, daysLeft, deadline.Due, context);
+                : LongText(state, daysLeft, deadline.Due, context);
         // the legal due date still applies, but the text says why nobody could have met it
         if (state == Late && deadline.IsExcusedOn(context.Today))
             words = context.Say("Quá hạn do sửa quy định, chưa tính chậm", "Overdue by a corrected rule; excused");
@@ -168,7 +168,7 @@ internal static class DeadlineViews
             .ThenBy(deadline => deadline.Due)
             .FirstOrDefault();
 
-    private static string Words(string state, int daysLeft, DateOnly due, ViewContext context) =>
+    private static string LongText(string state, int daysLeft, DateOnly due, ViewContext context) =>
         state switch
         {
             Waiting => context.Say($"Chờ đến {due.Print()}", $"Waiting until {due.Print()}"),
@@ -181,6 +181,6 @@ internal static class DeadlineViews
                 $"Tạm dừng, còn {daysLeft} ngày làm việc",
                 $"Paused, {Plural.Format(daysLeft, "working day")} left"
             ),
-            _ => context.Say(LimitWords.Left(daysLeft)),
+            _ => context.Say(LimitWords.DescribeDaysLeft(daysLeft)),
         };
 }

@@ -8,12 +8,12 @@ namespace Procedures.Api.Application.Cases;
 public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assignees)
 {
     /// <param name="found">the case as the viewer sees it, so hidden work is not listed</param>
-    /// <param name="done">the task that is completed; null when the act is one on the whole case</param>
+    /// <param name="completedTask">the task that is completed; null when the act is one on the whole case</param>
     internal static IReadOnlyList<EndedWorkView> List(
         Decision decision,
         FoundCase found,
         ViewContext context,
-        int? done = null
+        int? completedTask = null
     )
     {
         if (decision is not Accepted accepted)
@@ -22,7 +22,7 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
         [
             .. accepted
                 .Events.OfType<WorkItemClosed>()
-                .Where(closed => closed.WorkItem != done)
+                .Where(closed => closed.WorkItem != completedTask)
                 .Select(closed => found.State.WorkItems.GetValueOrDefault(closed.WorkItem))
                 .OfType<WorkItem>()
                 .Where(item => item.Assignees.All(assignee => assignee.Person != context.Viewer.Person))

@@ -13,35 +13,35 @@ internal static class History
     public static HistoryView Build(
         IReadOnlyList<CaseEntry> entries,
         Definition latest,
-        Func<string, Definition?> versions,
+        Func<string, Definition?> findVersion,
         ViewContext context,
         CaseDeliveries? deliveries = null
     )
     {
         var views = new List<HistoryEntryView>();
-        var sentences = new HistorySentences(latest, versions, context, deliveries);
+        var sentences = new HistorySentences(latest, findVersion, context, deliveries);
         var hasLateEntries = entries.Any(entry => entry.Person is not null && entry.On < entry.At.Day);
-        foreach (var (at, entry) in entries.Index())
+        foreach (var (index, entry) in entries.Index())
         {
             var lines = sentences.Describe(entry).OrderBy(line => Rank(line.Kind)).ToImmutableArray();
             if (lines.IsEmpty)
                 continue;
-            var system = entry.Person is null;
+            var isBySystem = entry.Person is null;
             var day = DayOf(entry, latest);
             views.Add(
                 new HistoryEntryView(
-                    at + 1,
+                    index + 1,
                     entry.At.InVietnam,
                     day,
-                    !system && day < entry.At.Day,
-                    system && entry.PersonName == Actor.Clock.Name
+                    !isBySystem && day < entry.At.Day,
+                    isBySystem && entry.PersonName == Actor.Clock.Name
                         ? context.Say("Hệ thống", "System")
                         : entry.PersonName,
-                    entry.Role is { } role ? Post(role, entry.Organisation, context with { NamedAt = entry.At }) : null,
+                    entry.Role is { } role ? PostLabel(role, entry.Organisation, context with { NamedAt = entry.At }) : null,
                     lines
                 )
                 {
-                    IsDayOfEntry = hasLateEntries && !system && LacksDay(entry, latest),
+                    IsDayOfEntry = hasLateEntries && !isBySystem && LacksDay(entry, latest),
                 }
             );
         }
@@ -65,7 +65,7 @@ internal static class History
     /// The organisation is left out for a person whom a form names, such as a confirmer. That person acts through no
     /// post, and may not belong to the case's organisation, which the entry stores.
     /// </summary>
-    private static string Post(string role, OrganisationId? organisation, ViewContext context) =>
+    private static string PostLabel(string role, OrganisationId? organisation, ViewContext context) =>
         organisation is { } at && context.Organisations.Roles.IsOfOrganisation(role)
             ? $"{context.Role(role, at)}, {context.OrganisationName(at)}"
             : context.Role(role);

@@ -10,10 +10,10 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Writes the sentences of each entry. Events that only move tokens or store facts get no sentence.</summary>
-/// <param name="versions">finds a version by its id; returns null if the version is not available</param>
+/// <param name="findVersion">finds a version by its id; returns null if the version is not available</param>
 internal sealed class HistorySentences(
     Definition latest,
-    Func<string, Definition?> versions,
+    Func<string, Definition?> findVersion,
     ViewContext context,
     CaseDeliveries? deliveries
 )
@@ -32,10 +32,10 @@ internal sealed class HistorySentences(
     public IEnumerable<HistoryLineView> Describe(CaseEntry entry)
     {
         enteredAt = entry.At;
-        var ticks = entry.Events.OfType<DossierTicked>().ToLookup(KindOf);
+        var ticks = entry.Events.OfType<DossierTicked>().ToLookup(GroupKeyOf);
         foreach (var @event in entry.Events)
         {
-            if (@event is DossierTicked tick && ticks[KindOf(tick)].ToArray() is { Length: > 1 } together)
+            if (@event is DossierTicked tick && ticks[GroupKeyOf(tick)].ToArray() is { Length: > 1 } together)
             {
                 if (together[0] == tick)
                     yield return DescribeTicks(together);
@@ -52,7 +52,7 @@ internal sealed class HistorySentences(
         }
     }
 
-    private static (string, DateOnly?, PersonId?) KindOf(DossierTicked tick) =>
+    private static (string, DateOnly?, PersonId?) GroupKeyOf(DossierTicked tick) =>
         (tick.Line.State, tick.Line.PaperDate, tick.Line.CheckedBy);
 
     private HistoryLineView? Describe(CaseEvent @event, CaseEntry entry)
@@ -64,7 +64,7 @@ internal sealed class HistorySentences(
         if (@event is MigrationUndone or TakenBack or CaseRewound)
             dueByDeadline.Clear();
         if (VersionIn(@event) is { } version)
-            definition = versions(version) ?? definition;
+            definition = findVersion(version) ?? definition;
         return DescribeTaskEvent(@event, entry)
             ?? DescribeVoteEvent(@event)
             ?? DescribePaperEvent(@event)
@@ -83,44 +83,44 @@ internal sealed class HistorySentences(
             WorkItemCompleted done => DescribeCompletion(done),
             WorkItemClosed closed => Line(
                 "work-item-closed",
-                $"Việc “{Step(closed.Step)}” được đóng lại.",
-                $"“{Step(closed.Step)}” was closed.",
+                $"Việc “{StepName(closed.Step)}” được đóng lại.",
+                $"“{StepName(closed.Step)}” was closed.",
                 closed.Reason,
                 closed.Step
             ),
             WorkItemAssigned assigned => DescribeAssignment(assigned, entry),
             PartVoided voided => Line(
                 "part-voided",
-                $"Hủy phần đã xong của “{Step(voided.Step)}” để làm lại: {PartName(voided).Vi}.",
-                $"Cancelled a completed part of “{Step(voided.Step)}” so that it can be redone: {PartName(voided).En}.",
+                $"Hủy phần đã xong của “{StepName(voided.Step)}” để làm lại: {PartName(voided).Vi}.",
+                $"Cancelled a completed part of “{StepName(voided.Step)}” so that it can be redone: {PartName(voided).En}.",
                 voided.Reason,
                 voided.Step
             ),
             SheetRowMoved { Row.PutOff: { } day, Reason: { } why } moved => Line(
                 "work-item-put-off",
-                $"Hoãn “{Step(moved.Step)}” đến ngày {day.Print()}.",
-                $"Postponed “{Step(moved.Step)}” until {day.Print()}.",
+                $"Hoãn “{StepName(moved.Step)}” đến ngày {day.Print()}.",
+                $"Postponed “{StepName(moved.Step)}” until {day.Print()}.",
                 why,
                 moved.Step
             ),
             Rerouted rerouted => Line(
                 "rerouted",
-                $"Việc “{Step(rerouted.Step)}” chuyển sang “{Step(rerouted.To)}”.",
-                $"“{Step(rerouted.Step)}” was routed to “{Step(rerouted.To)}”.",
+                $"Việc “{StepName(rerouted.Step)}” chuyển sang “{StepName(rerouted.To)}”.",
+                $"“{StepName(rerouted.Step)}” was routed to “{StepName(rerouted.To)}”.",
                 context.Say(rerouted.Reason),
                 rerouted.Step
             ),
             WorkItemRedrawn redrawn when redrawn.From != redrawn.Item.Step => Line(
                 "work-item-redrawn",
-                $"Việc đang làm nay thuộc bước “{Step(redrawn.Item.Step)}”, do {People(redrawn.Item.Assignees)} xử lý.",
-                $"The task is now at “{Step(redrawn.Item.Step)}”, assigned to {People(redrawn.Item.Assignees)}.",
+                $"Việc đang làm nay thuộc bước “{StepName(redrawn.Item.Step)}”, do {AssigneeNames(redrawn.Item.Assignees)} xử lý.",
+                $"The task is now at “{StepName(redrawn.Item.Step)}”, assigned to {AssigneeNames(redrawn.Item.Assignees)}.",
                 null,
                 redrawn.Item.Step
             ),
             TakenBack takenBack => Line(
                 "taken-back",
-                $"Lấy lại việc “{Step(takenBack.Step)}” vừa làm.",
-                $"Undid “{Step(takenBack.Step)}”.",
+                $"Lấy lại việc “{StepName(takenBack.Step)}” vừa làm.",
+                $"Undid “{StepName(takenBack.Step)}”.",
                 null,
                 takenBack.Step
             ),
@@ -132,22 +132,22 @@ internal sealed class HistorySentences(
         {
             SheetEntered entered => Line(
                 "vote-entered",
-                $"Đã nhập phiếu kiểm, chờ {People(entered.Second)} xác nhận.",
-                $"Entered the vote count for {People(entered.Second)} to confirm.",
+                $"Đã nhập phiếu kiểm, chờ {AssigneeNames(entered.Second)} xác nhận.",
+                $"Entered the vote count for {AssigneeNames(entered.Second)} to confirm.",
                 null,
                 stepByTask.GetValueOrDefault(entered.WorkItem)
             ),
             SheetDisputed { Unconfirmed: not null } unconfirmed => Line(
                 "vote-disputed",
-                $"Phiếu kiểm chưa được xác nhận, chuyển lại {People(unconfirmed.First)}.",
-                $"The vote count was not confirmed and was returned to {People(unconfirmed.First)}.",
+                $"Phiếu kiểm chưa được xác nhận, chuyển lại {AssigneeNames(unconfirmed.First)}.",
+                $"The vote count was not confirmed and was returned to {AssigneeNames(unconfirmed.First)}.",
                 unconfirmed.Reason,
                 stepByTask.GetValueOrDefault(unconfirmed.WorkItem)
             ),
             SheetDisputed disputed => Line(
                 "vote-disputed",
-                $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.",
-                $"The second person disputed the vote count, and it was returned to {People(disputed.First)}.",
+                $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {AssigneeNames(disputed.First)}.",
+                $"The second person disputed the vote count, and it was returned to {AssigneeNames(disputed.First)}.",
                 disputed.Reason,
                 stepByTask.GetValueOrDefault(disputed.WorkItem)
             ),
@@ -166,8 +166,8 @@ internal sealed class HistorySentences(
             ),
             VotePutOff put => Line(
                 "vote-put-off",
-                $"Hội nghị {put.Sitting.Number} hoãn “{Step(put.Step)}” đến ngày {put.To.Print()}.",
-                $"Sitting {put.Sitting.Number} postponed “{Step(put.Step)}” until {put.To.Print()}.",
+                $"Hội nghị {put.Sitting.Number} hoãn “{StepName(put.Step)}” đến ngày {put.To.Print()}.",
+                $"Sitting {put.Sitting.Number} postponed “{StepName(put.Step)}” until {put.To.Print()}.",
                 put.Reason,
                 put.Step
             ),
@@ -226,29 +226,29 @@ internal sealed class HistorySentences(
             StepCorrected corrected => DescribeCorrection(corrected),
             CorrectionProposed { Reopens: true, Correction: var proposal } => Line(
                 "correction-proposed",
-                $"Đề nghị mở lại bước “{Step(proposal.Step)}” để sửa.",
-                $"Proposed reopening “{Step(proposal.Step)}” to correct it.",
+                $"Đề nghị mở lại bước “{StepName(proposal.Step)}” để sửa.",
+                $"Proposed reopening “{StepName(proposal.Step)}” to correct it.",
                 proposal.Reason,
                 proposal.Step
             ),
             CorrectionProposed { Correction: var proposal } => Line(
                 "correction-proposed",
-                $"Đề nghị đính chính “{Step(proposal.Step)}”.",
-                $"Proposed a correction to “{Step(proposal.Step)}”.",
+                $"Đề nghị đính chính “{StepName(proposal.Step)}”.",
+                $"Proposed a correction to “{StepName(proposal.Step)}”.",
                 proposal.Reason,
                 proposal.Step
             ),
             CorrectionDeclined declined => Line(
                 "correction-declined",
-                $"Không đồng ý đính chính “{Step(declined.Step)}”.",
-                $"Declined the correction to “{Step(declined.Step)}”.",
+                $"Không đồng ý đính chính “{StepName(declined.Step)}”.",
+                $"Declined the correction to “{StepName(declined.Step)}”.",
                 declined.Reason,
                 declined.Step
             ),
             CaseRewound { Step: { } step } rewound => Line(
                 "case-rewound",
-                $"Mở lại hồ sơ từ bước “{Step(step)}”. Bước này và các việc sau đó không còn giá trị.",
-                $"Reopened the case at “{Step(step)}”. That step and all later steps are no longer valid.",
+                $"Mở lại hồ sơ từ bước “{StepName(step)}”. Bước này và các việc sau đó không còn giá trị.",
+                $"Reopened the case at “{StepName(step)}”. That step and all later steps are no longer valid.",
                 rewound.Reason,
                 step
             ),
@@ -264,8 +264,8 @@ internal sealed class HistorySentences(
             DataSent sent => DescribeSentData(sent),
             NoticeSent { To.IsEmpty: false } sent => Line(
                 "notice-sent",
-                $"Gửi thông báo “{sent.Subject.Vi}” tới {Names(sent.To)}.",
-                $"Sent the notice “{sent.Subject.En}” to {Names(sent.To)}.",
+                $"Gửi thông báo “{sent.Subject.Vi}” tới {RecipientNames(sent.To)}.",
+                $"Sent the notice “{sent.Subject.En}” to {RecipientNames(sent.To)}.",
                 null,
                 sent.Step
             ),
@@ -408,13 +408,13 @@ internal sealed class HistorySentences(
                 {
                     RepairAct.Retry => "Quản trị cho chạy lại bước gặp trục trặc.",
                     RepairAct.Skip => "Quản trị cho bỏ qua bước gặp trục trặc.",
-                    RepairAct.Move => $"Quản trị chuyển hồ sơ sang bước “{Step(repaired.To)}”.",
+                    RepairAct.Move => $"Quản trị chuyển hồ sơ sang bước “{StepName(repaired.To)}”.",
                 },
                 repaired.Act switch
                 {
                     RepairAct.Retry => "An administrator retried the failed step.",
                     RepairAct.Skip => "An administrator skipped the failed step.",
-                    RepairAct.Move => $"An administrator moved the case to “{Step(repaired.To)}”.",
+                    RepairAct.Move => $"An administrator moved the case to “{StepName(repaired.To)}”.",
                 },
                 repaired.Reason
             ),
@@ -523,7 +523,7 @@ internal sealed class HistorySentences(
     {
         if (migrated.Mapping.IsEmpty)
             return "";
-        var before = versions(migrated.From);
+        var before = findVersion(migrated.From);
         var pairs = string.Join(
             ", ",
             migrated.Mapping.Select(pair => $"“{Name(before, pair.Key)}” → “{Name(definition, pair.Value)}”")
@@ -542,8 +542,8 @@ internal sealed class HistorySentences(
             ? null
             : Line(
                 "work-item-opened",
-                $"Việc “{Step(item.Step)}” chuyển đến {People(item.Assignees)}.",
-                $"“{Step(item.Step)}” was assigned to {People(item.Assignees)}.",
+                $"Việc “{StepName(item.Step)}” chuyển đến {AssigneeNames(item.Assignees)}.",
+                $"“{StepName(item.Step)}” was assigned to {AssigneeNames(item.Assignees)}.",
                 null,
                 item.Step
             );
@@ -552,12 +552,12 @@ internal sealed class HistorySentences(
     {
         var outcome = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label
             ?? new Text(done.Outcome);
-        var vi = $"{Step(done.Step)}: {outcome.Vi}";
-        var en = $"{Step(done.Step)}: {outcome.En}";
+        var vi = $"{StepName(done.Step)}: {outcome.Vi}";
+        var en = $"{StepName(done.Step)}: {outcome.En}";
         if (done.Explanation is { } words)
             (vi, en) = ($"{vi}. {words.Vi.TrimEnd('.')}", $"{en}. {words.En.TrimEnd('.')}");
         if (done is { ReturnTo: { } to, Next: null })
-            (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, returned to “{Step(to)}”");
+            (vi, en) = ($"{vi}, trở lại bước “{StepName(to)}”", $"{en}, returned to “{StepName(to)}”");
         if (done.How == Holder.OnBehalf)
             (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on someone's behalf)");
         if (done.PaperAuthor is { } author)
@@ -577,8 +577,8 @@ internal sealed class HistorySentences(
         var fields = string.Concat(sent.Fields.Select(field => $", {context.Say(field.Label)}"));
         return Line(
             "data-sent",
-            $"{Step(sent.Step)}: xếp gửi sang hệ thống khác (số hồ sơ{fields}).",
-            $"{Step(sent.Step)}: queued for another system (case number{fields}).",
+            $"{StepName(sent.Step)}: xếp gửi sang hệ thống khác (số hồ sơ{fields}).",
+            $"{StepName(sent.Step)}: queued for another system (case number{fields}).",
             null,
             sent.Step
         );
@@ -591,7 +591,7 @@ internal sealed class HistorySentences(
         var proposer = corrected.ProposedBy is { } name
             ? context.Say($" theo đề nghị của {name}", $" as proposed by {name}")
             : "";
-        var step = Step(corrected.Step);
+        var step = StepName(corrected.Step);
         return Line(
             "step-corrected",
             $"Đính chính “{step}”{proposer}.{what}",
@@ -607,22 +607,22 @@ internal sealed class HistorySentences(
 
     private HistoryLineView DescribeAssignment(WorkItemAssigned assigned, CaseEntry entry)
     {
-        var step = Step(stepByTask.GetValueOrDefault(assigned.WorkItem));
+        var step = StepName(stepByTask.GetValueOrDefault(assigned.WorkItem));
         var (vi, en) = assigned.Act switch
         {
             "claimed" => ($"{entry.PersonName} nhận việc “{step}”.", $"{entry.PersonName} claimed “{step}”."),
             "released" => DescribeRelease(assigned, step, entry),
             "delegated" => (
-                $"Giao việc “{step}” cho {People(assigned.Assignees)} làm giúp.",
-                $"“{step}” was delegated to {People(assigned.Assignees)}."
+                $"Giao việc “{step}” cho {AssigneeNames(assigned.Assignees)} làm giúp.",
+                $"“{step}” was delegated to {AssigneeNames(assigned.Assignees)}."
             ),
             "reassigned" => (
-                $"Giao lại việc “{step}” cho {People(assigned.Assignees)}.",
-                $"“{step}” was reassigned to {People(assigned.Assignees)}."
+                $"Giao lại việc “{step}” cho {AssigneeNames(assigned.Assignees)}.",
+                $"“{step}” was reassigned to {AssigneeNames(assigned.Assignees)}."
             ),
             _ => (
-                $"Việc “{step}” nay do {People(assigned.Assignees)} xử lý.",
-                $"“{step}” is now assigned to {People(assigned.Assignees)}."
+                $"Việc “{step}” nay do {AssigneeNames(assigned.Assignees)} xử lý.",
+                $"“{step}” is now assigned to {AssigneeNames(assigned.Assignees)}."
             ),
         };
         return Line("work-item-assigned", vi, en, assigned.Reason, stepByTask.GetValueOrDefault(assigned.WorkItem));
@@ -686,7 +686,7 @@ internal sealed class HistorySentences(
         // a step's internal deadline starts with the step, so its start needs no line
         if (changed.Change == "started" && !deadline.IsSpan && !deadline.Statutory)
             return deadline.IsWait ? DescribeWait(deadline) : null;
-        var name = Name(deadline.Of);
+        var name = DeadlineName(deadline.Of);
         var due = deadline.Due.Print();
         var (vi, en) = changed.Change switch
         {
@@ -737,13 +737,13 @@ internal sealed class HistorySentences(
     private HistoryLineView DescribeWait(Deadline deadline) =>
         Line(
             "deadline-changed",
-            $"{Name(deadline.Of)}: chờ đến {deadline.Due.Print()}.",
-            $"{Name(deadline.Of)}: waiting until {deadline.Due.Print()}."
+            $"{DeadlineName(deadline.Of)}: chờ đến {deadline.Due.Print()}.",
+            $"{DeadlineName(deadline.Of)}: waiting until {deadline.Due.Print()}."
         );
 
     private HistoryLineView? DescribeDeadlineEnd(DeadlineEnded ended)
     {
-        var name = Name(ended.Of);
+        var name = DeadlineName(ended.Of);
         if (ended.IsExcused)
             return Line(
                 "deadline-ended",
@@ -768,7 +768,7 @@ internal sealed class HistorySentences(
 
     private HistoryLineView? DescribeReminder(Reminded reminded)
     {
-        var name = Name(reminded.Of);
+        var name = DeadlineName(reminded.Of);
         if (reminded.To.IsEmpty)
             return Line(
                 "reminded",
@@ -779,14 +779,14 @@ internal sealed class HistorySentences(
         return reminded.DaysLeft < 0
             ? Line(
                 "reminded",
-                $"Nhắc việc quá hạn “{name}” tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} that “{name}” is overdue.",
+                $"Nhắc việc quá hạn “{name}” tới {RecipientNames(reminded.To)}.",
+                $"Reminded {RecipientNames(reminded.To)} that “{name}” is overdue.",
                 note
             )
             : Line(
                 "reminded",
-                $"Nhắc hạn “{name}” ({reminded.Due.Print()}) tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} about “{name}”, due {reminded.Due.Print()}.",
+                $"Nhắc hạn “{name}” ({reminded.Due.Print()}) tới {RecipientNames(reminded.To)}.",
+                $"Reminded {RecipientNames(reminded.To)} about “{name}”, due {reminded.Due.Print()}.",
                 note
             );
     }
@@ -802,17 +802,17 @@ internal sealed class HistorySentences(
         return Line("case-finished", $"Kết thúc hồ sơ: {label.Vi}.", $"Case closed: {label.En}.");
     }
 
-    private string Step(string? step) =>
+    private string StepName(string? step) =>
         step is not null && definition.Nodes.GetValueOrDefault(step) is { } node ? context.Say(node.Label) : step ?? "";
 
-    private string Name(string of) =>
-        definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : Step(of);
+    private string DeadlineName(string of) =>
+        definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : StepName(of);
 
     private string Organisation(OrganisationId id) => AtEntry.OrganisationName(id);
 
-    private string People(ImmutableArray<Assignee> people) =>
+    private string AssigneeNames(ImmutableArray<Assignee> people) =>
         string.Join(", ", people.Select(assignee => $"{assignee.Name} ({context.RoleInSentence(assignee.Role)})"));
 
-    private static string Names(ImmutableArray<Recipient> people) =>
+    private static string RecipientNames(ImmutableArray<Recipient> people) =>
         string.Join(", ", people.Select(recipient => recipient.Name).Distinct());
 }

@@ -20,7 +20,7 @@ public sealed record RestrictedFault(string Mark, bool IsAsked);
 [Singleton]
 public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, CaseRunner runner, ViewContexts views)
 {
-    private static readonly string[] Heads = [Roles.InspectionHead, Roles.CommitteeSecretary, Roles.CellSecretary];
+    private static readonly string[] HeadRoles = [Roles.InspectionHead, Roles.CommitteeSecretary, Roles.CellSecretary];
     private static readonly Refusal SamePerson = new(
         "same-person",
         "Người đề nghị và người quản trị phải là hai đồng chí khác nhau.",
@@ -34,7 +34,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
 
     /// <summary>Whether a viewer with access to the case may propose a repair.</summary>
     internal static bool MayPropose(CaseState @case, Viewer viewer) =>
-        @case.Class.IsNeedToKnow() && @case.Subject.Person != viewer.Person && viewer.HoldsAny(Heads);
+        @case.Class.IsNeedToKnow() && @case.Subject.Person != viewer.Person && viewer.HoldsAny(HeadRoles);
 
     /// <summary>Lists the faults for an administrator. Everybody else gets an empty list.</summary>
     public async Task<IReadOnlyList<RestrictedFault>> ListAsync(Viewer viewer, CancellationToken cancel = default) =>

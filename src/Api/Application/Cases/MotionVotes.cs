@@ -48,8 +48,8 @@ internal static class MotionVotes
         var against = Number(MeetingFields.Against);
         var abstaining = Number(MeetingFields.NoOpinion);
         // an older record has only the base of the quorum
-        var size = Value.GetValue(votes, "base").Whole ?? Value.GetValue(record, "summoned").Whole ?? 0;
-        return new(inFavour, against, abstaining, size, Voters: inFavour + against + abstaining, Number("needed"));
+        var voteBase = Value.GetValue(votes, "base").Whole ?? Value.GetValue(record, "summoned").Whole ?? 0;
+        return new(inFavour, against, abstaining, voteBase, Voters: inFavour + against + abstaining, Number("needed"));
 
         int Number(string name) => Value.GetValue(votes, name).Whole ?? 0;
     }

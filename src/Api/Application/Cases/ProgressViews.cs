@@ -16,7 +16,7 @@ internal static class ProgressViews
         ViewContext context
     )
     {
-        var times = DaysByStep(entries, context.CalendarOf(@case.Organisation));
+        var daysByStep = DaysByStep(entries, context.CalendarOf(@case.Organisation));
         var waiting = @case.WorkItems.Values.ToLookup(item => item.Step);
         var rows = new List<ProgressView>();
         foreach (
@@ -26,7 +26,7 @@ internal static class ProgressViews
                 .ThenBy(visit => visit.Key, StringComparer.Ordinal)
         )
         {
-            var (used, allowed) = times.GetValueOrDefault(step);
+            var (used, allowed) = daysByStep.GetValueOrDefault(step);
             var human = definition.Nodes.GetValueOrDefault(step) as HumanStep;
             var day = CaseDays.GetDay(human, visit.EventDate, visit.At);
             var (done, author) = LastCompletion(step, entries);
@@ -129,10 +129,10 @@ internal static class ProgressViews
         foreach (var row in rows)
         {
             if (
-                placeByStep.TryGetValue(row.Step, out var own)
-                && (own.Step.IsMain || row.State == "ahead" || own.Phase.Number > current.Number)
+                placeByStep.TryGetValue(row.Step, out var place)
+                && (place.Step.IsMain || row.State == "ahead" || place.Phase.Number > current.Number)
             )
-                current = own.Phase;
+                current = place.Phase;
             yield return row with
             {
                 Phase = new(current.Number, context.Say(current.Title)),
@@ -174,11 +174,11 @@ internal static class ProgressViews
     private static List<HumanStep> StepsAhead(CaseState @case, Definition definition)
     {
         var seen = new HashSet<string>(@case.Tokens.Values.Select(token => token.Node));
-        var open = new Queue<string>(
+        var toVisit = new Queue<string>(
             @case.Tokens.Values.Where(token => token.Host is null).Select(token => token.Node).Distinct()
         );
         var ahead = new List<HumanStep>();
-        while (open.TryDequeue(out var node))
+        while (toVisit.TryDequeue(out var node))
             foreach (var line in MainExits(definition, node))
             {
                 if (!seen.Add(line.To))
@@ -188,7 +188,7 @@ internal static class ProgressViews
                     && !(@case.Visits.TryGetValue(step.Id, out var visit) && !visit.Lapsed)
                 )
                     ahead.Add(step);
-                open.Enqueue(line.To);
+                toVisit.Enqueue(line.To);
             }
         // If a branch skips some steps, its target must still be listed after those steps.
         var stepsBefore = ahead.SelectMany(step => ReachableFrom(definition, step.Id)).CountBy(id => id).ToDictionary();
@@ -199,10 +199,10 @@ internal static class ProgressViews
     private static HashSet<string> ReachableFrom(Definition definition, string first)
     {
         HashSet<string> reached = [first];
-        var open = new Queue<string>(reached);
-        while (open.TryDequeue(out var node))
+        var toVisit = new Queue<string>(reached);
+        while (toVisit.TryDequeue(out var node))
             foreach (var next in MainExits(definition, node).Select(line => line.To).Where(reached.Add))
-                open.Enqueue(next);
+                toVisit.Enqueue(next);
         return reached;
     }
 

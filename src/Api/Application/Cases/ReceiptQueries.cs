@@ -19,9 +19,9 @@ public sealed record Receipt(
 );
 
 [Singleton]
-public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, ViewContexts views)
+public sealed class ReceiptQueries(CaseStore cases, CaseQueries caseQueries, ViewContexts views)
 {
-    private static readonly TimeSpan MaxCommit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxCommitTime = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the receipt of the last step that the viewer completed in a case; null if there is none.</summary>
     public async Task<Receipt?> LastAsync(Viewer viewer, CaseId id, Language language)
@@ -57,8 +57,8 @@ public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, ViewConte
         {
             var page = await cases.ListAsync(context.Viewer.ForReads(), filter);
             opened.AddRange(
-                page.Items.Where(row => row.OpenedAt >= entry.At && row.OpenedAt < entry.At + MaxCommit)
-                    .Select(row => lists.Row(row, context))
+                page.Items.Where(row => row.OpenedAt >= entry.At && row.OpenedAt < entry.At + MaxCommitTime)
+                    .Select(row => caseQueries.Row(row, context))
             );
         }
         return opened;

@@ -64,7 +64,7 @@ internal static class RegisterSentences
 
     private static Text Describe(RecordEffect effect, ViewContext context)
     {
-        var name = context.Rules.AnyKind(effect.Row.Kind, context.Today)?.Name ?? new Text(effect.Row.Kind);
+        var name = context.Rules.FindAnyKind(effect.Row.Kind, context.Today)?.Name ?? new Text(effect.Row.Kind);
         var owner =
             effect.Organisation is { } unit ? context.Organisations.NameOf(unit)
             : effect.Of is { } person ? context.NameOf(person)

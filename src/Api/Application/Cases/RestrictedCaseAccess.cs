@@ -16,7 +16,7 @@ namespace Procedures.Api.Application.Cases;
 [Singleton]
 public sealed class RestrictedCaseAccess(
     CaseStore cases,
-    CaseAccessStore circles,
+    CaseAccessStore accessStore,
     CaseDryRun dryRuns,
     CaseRunner runner,
     ViewContexts views
@@ -28,7 +28,7 @@ public sealed class RestrictedCaseAccess(
         var found = await cases.FindAsync(scope, id);
         if (found is { State.Circle: null })
             return null;
-        var isHead = await circles.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), scope.Now);
+        var isHead = await accessStore.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), scope.Now);
         if (found is { Definitions.Only: not null } && !isHead)
             return null;
         if (found is null && !isHead && !await MayTakeOverAsync(viewer, id))
@@ -45,12 +45,12 @@ public sealed class RestrictedCaseAccess(
             return null;
         if (found is null && !isHead)
             return new(id.ToString(), state.Number, Inside: false, [], [], [], Looks: null, MayAsk: true);
-        var rows = await circles.PeopleAsync(id);
+        var rows = await accessStore.ListGrantsAsync(id);
         var now = viewer.ForReads().Now;
         var names = rows.Where(row => row.Person is not null)
             .GroupBy(row => row.Person!.Value)
             .ToDictionary(same => same.Key, same => same.First().Name);
-        var accessLog = isHead ? await circles.AccessLogAsync(id, cursor) : null;
+        var accessLog = isHead ? await accessStore.AccessLogAsync(id, cursor) : null;
         var logEntries = accessLog?.Items.Select(visit => new AccessLogEntryView(
             names.GetValueOrDefault(visit.Person) ?? context.NameOf(visit.Person),
             visit.First.InVietnam,
@@ -77,12 +77,12 @@ public sealed class RestrictedCaseAccess(
     }
 
     /// <summary>The cases whose access log the viewer may read, the newest first.</summary>
-    public async Task<IReadOnlyList<OverseenCase>> HeadedAsync(Viewer viewer)
+    public async Task<IReadOnlyList<OverseenCase>> ListOverseenAsync(Viewer viewer)
     {
         var headed = new HashSet<OverseenCase>();
         foreach (var (role, organisation) in PostKeysOf(viewer))
             headed.UnionWith(
-                await circles.HeadedByAsync(viewer.Person, role, organisation, RolesOf(viewer), viewer.ForReads().Now)
+                await accessStore.ListHeadedByAsync(viewer.Person, role, organisation, RolesOf(viewer), viewer.ForReads().Now)
             );
         return
         [
@@ -105,7 +105,7 @@ public sealed class RestrictedCaseAccess(
     {
         if (
             (
-                !await circles.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), viewer.ForReads().Now)
+                !await accessStore.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), viewer.ForReads().Now)
                 && !await MayTakeOverAsync(viewer, id)
             ) || await cases.FindAsync(ReadScope.ForSystem, id) is not { } found
         )
@@ -120,7 +120,7 @@ public sealed class RestrictedCaseAccess(
     }
 
     private Task<bool> MayTakeOverAsync(Viewer viewer, CaseId id) =>
-        circles.IsOpenWithinAsync(
+        accessStore.IsOpenWithinAsync(
             id,
             [.. PostsOf(viewer).Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]
         );

@@ -85,14 +85,14 @@ public static class StartPermissions
                 (new RoutedPost(who.Role!, definition.HasCircle), unit)
             )
             from postOrganisation in postOrganisations[context.Viewer.Person]
-            from id in Served(postOrganisation, who.Role!, relation)
+            from id in OrganisationsServedBy(postOrganisation, who.Role!, relation)
             where IsOfferedAt(definition, directory.TypeAt(id, today))
             where context.InUse.IsInUse(definition.Id, id, today)
             where Applies(who, id)
             select id
         ).Distinct();
 
-        IEnumerable<OrganisationId> Served(OrganisationId postOrganisation, string role, string relation)
+        IEnumerable<OrganisationId> OrganisationsServedBy(OrganisationId postOrganisation, string role, string relation)
         {
             var matter = IsFromCompetenceTable(relation) ? definition.Matter : "";
             var key = new RelatedOrganisation(
@@ -181,7 +181,7 @@ public static class StartPermissions
     private sealed record RoutedPost(string Role, bool IsRestricted)
     {
         public ImmutableArray<Holder> HoldersAt(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
-            IsRestricted ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
+            IsRestricted ? directory.HoldersOfRestrictedTask(Role, id, day, Nobody) : directory.Holders(Role, id, day);
     }
 
     /// <summary>An organisation in the role that a workflow gives it, such as "grassroots" or "decider".</summary>

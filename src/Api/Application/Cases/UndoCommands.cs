@@ -69,10 +69,10 @@ public sealed class UndoCommands(
     /// <summary>Lists what would become void, whoever does it. The open work that would end is left out.</summary>
     internal async Task<UndoPreview> DescribeAsync(FoundCase found, string? step, ViewContext context)
     {
-        var first = step is null ? 1 : found.State.Visits[step].Number;
-        var keptCorrections = new KeptCorrections(found.Entries, first);
+        var firstVoidedEntry = step is null ? 1 : found.State.Visits[step].Number;
+        var keptCorrections = new KeptCorrections(found.Entries, firstVoidedEntry);
         var voided = found
-            .Entries.Where(entry => entry.Number >= first && !keptCorrections.Include(entry.Number))
+            .Entries.Where(entry => entry.Number >= firstVoidedEntry && !keptCorrections.Contains(entry.Number))
             .SelectMany(entry => entry.Events)
             .ToArray();
         var effects = voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).ToArray();
@@ -80,10 +80,10 @@ public sealed class UndoCommands(
         {
             Members = await members.NamesAsync([.. effects.SelectMany(RegisterSentences.PeopleIn).Distinct()]),
         };
-        var steps = found.State.Visits.Where(visit => visit.Value.Number >= first).OrderBy(visit => visit.Value.Number);
+        var steps = found.State.Visits.Where(visit => visit.Value.Number >= firstVoidedEntry).OrderBy(visit => visit.Value.Number);
         var papers = CasePapers
             .List(found.Entries, found.Definition, context)
-            .Where(paper => paper.FirstEntry >= first && paper.LapsedOn is null);
+            .Where(paper => paper.FirstEntry >= firstVoidedEntry && paper.LapsedOn is null);
         var inMinutes =
             from visit in steps
             let meeting = visit.Value.Sitting?.Number
@@ -98,18 +98,18 @@ public sealed class UndoCommands(
         return new UndoPreview(
             NeedsReason: step is not null || RightsOf(context.Viewer.Person, found, context).NeedsReason,
             Steps: [.. steps.Select(visit => CaseLabels.Step(visit.Key, found.Definition, context).Name)],
-            Papers: [.. papers.Select(paper => VoidedPart(paper, context)), .. inMinutes],
+            Papers: [.. papers.Select(paper => DescribeVoidedPaper(paper, context)), .. inMinutes],
             Register:
             [
                 .. effects
                     .Where(effect => effect is not TreeEffect)
                     .Select(effect => context.Say(RegisterSentences.Describe(effect, context))),
             ],
-            Stays: [.. DescribeUnchanged(voided, context), .. keptCorrections.Steps.Select(CorrectionOf)],
+            Stays: [.. DescribeUnchanged(voided, context), .. keptCorrections.Steps.Select(DescribeKeptCorrection)],
             Ends: []
         );
 
-        string CorrectionOf(string corrected)
+        string DescribeKeptCorrection(string corrected)
         {
             var name = CaseLabels.Step(corrected, found.Definition, context).Name;
             return context.Say(
@@ -128,7 +128,7 @@ public sealed class UndoCommands(
         return step is null ? new Discard(reason) { By = by } : new ReopenFrom(step, reason) { By = by };
     }
 
-    private static string VoidedPart(CasePaper paper, ViewContext context)
+    private static string DescribeVoidedPaper(CasePaper paper, ViewContext context)
     {
         var name = $"{context.Say(paper.Definition.Name)} {paper.Number}".Trim();
         return paper.Definition.List

@@ -16,11 +16,11 @@ public sealed record BuiltInNames(
     IReadOnlyDictionary<string, WordView[]> Values
 )
 {
-    private static readonly Dictionary<string, WordView[]> OfRegister = new()
+    private static readonly Dictionary<string, WordView[]> RegisterValues = new()
     {
         ["state"] =
         [
-            .. Words(MemberStates.All, MemberStates.LabelOf),
+            .. ToWordViews(MemberStates.All, MemberStates.LabelOf),
             new(RegisterRecord.UnderReview, new("Đang xem xét lại", "Under review")),
             new(RegisterRecord.Annulled, new("Đã hủy bỏ", "Annulled")),
             new(RegisterRecord.Returned, new("Đã trả lại", "Returned")),
@@ -33,10 +33,10 @@ public sealed record BuiltInNames(
             new(NotRatedGrounds.Suspended, new("Bị đình chỉ", "Suspended")),
             new(NotRatedGrounds.New, new("Mới kết nạp", "Recently admitted")),
         ],
-        ["flags"] = Words(OrganisationFlags.All, OrganisationFlags.LabelOf),
-        ["area"] = Words(OrganisationAreas.All),
-        ["kind"] = Words(OrganisationKinds.All),
-        ["object"] = Words(RatingQuery.Objects),
+        ["flags"] = ToWordViews(OrganisationFlags.All, OrganisationFlags.LabelOf),
+        ["area"] = ToWordViews(OrganisationAreas.All),
+        ["kind"] = ToWordViews(OrganisationKinds.All),
+        ["object"] = ToWordViews(RatingQuery.Objects),
         ["target"] = [.. CompetenceTargets.All.Select(id => new WordView(id, CompetenceTargets.NameOf(id)))],
         ["how"] = [new("review", new("Xem xét lại", "After review"))],
         ["rows"] = [new(SeatsSet.Former, new("Cấp ủy khóa trước", "Previous committee"))],
@@ -60,10 +60,10 @@ public sealed record BuiltInNames(
             from milestone in step.Campaign!.Milestones
             select ($"{opens.Procedure}.{milestone.Id}", milestone.Label);
         var parts = steps.SelectMany(step => step.Parts);
-        var values = new Dictionary<string, WordView[]>(OfRegister)
+        var values = new Dictionary<string, WordView[]>(RegisterValues)
         {
-            ["campaignMilestone"] = Words(milestones),
-            ["part"] = Words(parts.Select(part => (part.Id, part.Label)).DistinctBy(part => part.Id)),
+            ["campaignMilestone"] = ToWordViews(milestones),
+            ["part"] = ToWordViews(parts.Select(part => (part.Id, part.Label)).DistinctBy(part => part.Id)),
         };
         return new(paths, values);
     }
@@ -83,9 +83,9 @@ public sealed record BuiltInNames(
     private static IEnumerable<BuiltInPath> WithColumns(BuiltInPath list, IEnumerable<BuiltInPath> columns) =>
         [list, .. columns.Select(column => column with { Path = $"{list.Path}.{column.Path}" })];
 
-    private static WordView[] Words(IEnumerable<(string Id, Text Name)> named) =>
+    private static WordView[] ToWordViews(IEnumerable<(string Id, Text Name)> named) =>
         [.. named.Select(entry => new WordView(entry.Id, entry.Name))];
 
-    private static WordView[] Words(IEnumerable<string> ids, Func<string, Text> labelOf) =>
+    private static WordView[] ToWordViews(IEnumerable<string> ids, Func<string, Text> labelOf) =>
         [.. ids.Select(id => new WordView(id, labelOf(id)))];
 }

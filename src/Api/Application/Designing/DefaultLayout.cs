@@ -34,7 +34,7 @@ public static class DefaultLayout
     public static void Spread(JsonObject workflow)
     {
         var taken = new List<Spot>();
-        var covering = new List<(JsonObject Step, Spot Spot)>();
+        var overlapping = new List<(JsonObject Step, Spot Spot)>();
         var placedFirst = StepsOf(workflow).OrderBy(step => SpotOf(step) is null).ToArray();
         PlaceMissing(workflow);
         foreach (var step in placedFirst)
@@ -43,9 +43,9 @@ public static class DefaultLayout
             if (IsFree(spot, taken))
                 taken.Add(spot);
             else
-                covering.Add((step, spot));
+                overlapping.Add((step, spot));
         }
-        foreach (var (step, spot) in covering)
+        foreach (var (step, spot) in overlapping)
         {
             var free = spot;
             while (!IsFree(free, taken))
@@ -56,9 +56,9 @@ public static class DefaultLayout
     }
 
     /// <summary>Whether both workflows have the same steps at the same positions.</summary>
-    internal static bool AreSame(JsonObject first, JsonObject second) => PlacesOf(first).SetEquals(PlacesOf(second));
+    internal static bool AreSame(JsonObject first, JsonObject second) => PositionsOf(first).SetEquals(PositionsOf(second));
 
-    private static HashSet<(string?, Spot?)> PlacesOf(JsonObject workflow) =>
+    private static HashSet<(string?, Spot?)> PositionsOf(JsonObject workflow) =>
         [.. StepsOf(workflow).Select(step => (IncomingDefinition.Text(step["id"]), SpotOf(step)))];
 
     private static bool IsFree(Spot spot, List<Spot> taken) =>

@@ -61,7 +61,7 @@ public sealed class DefinitionCommands(
     )
     {
         var procedure = incoming.DefinitionId is { Length: > 0 } given ? given : await FreeIdAsync(incoming, cancel);
-        if (!ForeignIds.IsOurs(procedure))
+        if (!ForeignIds.HasOurFormat(procedure))
             return DefinitionRefusals.BadId(procedure);
         // A caller that gives the revision has seen the stored workflow, regardless of the version with which its page was opened.
         var baseVersionId = revision is null ? incoming.VersionId : null;
@@ -81,7 +81,7 @@ public sealed class DefinitionCommands(
             )
                 return new(new(latest, stored), null, WasAlreadyDone: true);
         }
-        var saving = new DefinitionToSave(
+        var toSave = new DefinitionToSave(
             procedure,
             baseVersionId,
             revision,
@@ -93,7 +93,7 @@ public sealed class DefinitionCommands(
         {
             Origin = restored is null ? null : new(restored.Origin),
         };
-        return await versions.SaveAsync(saving, cancel) is { } saved
+        return await versions.SaveAsync(toSave, cancel) is { } saved
             ? new DefinitionResult(await WithJsonAsync(saved, cancel), null)
             : DefinitionRefusals.StaleDraft;
     }
@@ -107,8 +107,8 @@ public sealed class DefinitionCommands(
         CancellationToken cancel = default
     )
     {
-        if (incoming.DefinitionId is { Length: > 0 } elsaId && !ForeignIds.IsOurs(elsaId))
-            incoming.ReplaceId(await IdForAsync(incoming.Name, elsaId, cancel));
+        if (incoming.DefinitionId is { Length: > 0 } elsaId && !ForeignIds.HasOurFormat(elsaId))
+            incoming.ReplaceId(await IdForImportAsync(incoming.Name, elsaId, cancel));
         var latest = incoming.DefinitionId is { Length: > 0 } procedure
             ? (await versions.ListAsync(procedure, cancel)).FirstOrDefault()
             : null;
@@ -146,16 +146,16 @@ public sealed class DefinitionCommands(
         }
         if (Errors(latest.Json) is { IsEmpty: false } errors)
             return DefinitionRefusals.ToRefusal(errors);
-        if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition()) is { } deadEnd)
+        if (await rehearsals.RefuseIfDeadEndAsync(WorkflowDocument.Parse(latest.Json).ToDefinition()) is { } deadEnd)
             return deadEnd;
-        var act = new GuardedPublication(
+        var publication = new GuardedPublication(
             procedure,
             latest.Version.Revision,
             reason,
             [],
             ImmutableSortedDictionary<string, string>.Empty
         );
-        if (await inForce.PublishAsync(latest, act, viewer) is { } notPublished)
+        if (await inForce.PublishAsync(latest, publication, viewer) is { } notPublished)
             return notPublished;
         return new(await ByIdAsync(latest.Version.Id, cancel), null);
     }
@@ -259,7 +259,7 @@ public sealed class DefinitionCommands(
     }
 
     /// <summary>Returns our id for a procedure that has an Elsa id: the id of its earlier import, or else one made from its name.</summary>
-    private async Task<string> IdForAsync(string name, string elsaId, CancellationToken cancel)
+    private async Task<string> IdForImportAsync(string name, string elsaId, CancellationToken cancel)
     {
         var baseId = IncomingDefinition.IdOf(name);
         for (var i = 1; ; i++)
@@ -276,7 +276,7 @@ public sealed class DefinitionCommands(
     }
 
     /// <summary>Returns the first 1,000 matching versions, with their workflows.</summary>
-    public async Task<IReadOnlyList<StoredDefinition>> ManyAsync(
+    public async Task<IReadOnlyList<StoredDefinition>> ListWhereAsync(
         Func<DefinitionVersion, bool> predicate,
         CancellationToken cancel = default
     ) => await WithJsonAsync([.. (await versions.AllAsync(cancel)).Where(predicate).Take(1000)], cancel);

@@ -88,7 +88,7 @@ public static class DefinitionRefusals
         );
     }
 
-    public static Refusal Scripts(IEnumerable<string> places) =>
+    public static Refusal HasScriptExpressions(IEnumerable<string> places) =>
         new(
             "script-expressions",
             $"Tệp có biểu thức viết bằng mã lập trình ({string.Join(", ", places)}) mà hệ thống không chạy. Đề nghị thay bằng điều kiện rồi nhập lại.",

@@ -34,12 +34,12 @@ public sealed class DraftPapers(
     )
     {
         var draft = document.ToDefinition() with { VersionId = "draft" };
-        if (Find(draft, step, index) is not { } paper)
+        if (FindPaper(draft, step, index) is not { } paper)
             return null;
         var data = simulations.DataFor(draft);
         var templates = catalogue.On(data.Overrides, clock.Today);
-        var inForce = templates.TextOf(paper.Template);
-        var text = paper.OwnTextIn(draft) ?? inForce;
+        var templateInForce = templates.TextOf(paper.Template);
+        var text = paper.InlineTemplateIn(draft) ?? templateInForce;
         var fields = PaperFields.Build([(draft, paper)], data.Rules);
 
         var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
@@ -49,12 +49,12 @@ public sealed class DraftPapers(
         TemplateFieldView[] views = [.. fields.Select(field => TemplatePreviews.View(field, values, language))];
         NameEmptyFields(views, text, values);
 
-        var engine = new TemplateEngine(templates.Texts.With(TemplateTexts.Plain, text));
-        var html = TemplateKind.IsPlainHtml(text) ? engine.Print(TemplateTexts.Plain, values).Html : null;
-        return new(inForce, html, views);
+        var engine = new TemplateEngine(templates.Texts.With(TemplateTexts.DefaultTemplate, text));
+        var html = TemplateKind.IsPlainHtml(text) ? engine.Print(TemplateTexts.DefaultTemplate, values).Html : null;
+        return new(templateInForce, html, views);
     }
 
-    private static PrintedPaper? Find(Definition draft, string? step, int index)
+    private static PrintedPaper? FindPaper(Definition draft, string? step, int index)
     {
         var issuedCount = draft.HumanSteps.Count(issuing => issuing.Issues is not null);
         return step is null

@@ -55,7 +55,7 @@ public sealed class DraftReminders(
         if (span is null && draft.Nodes.GetValueOrDefault(reminder.Of) is not HumanStep)
             return null;
         if (checks.Errors(document).FirstOrDefault(error => BlocksPreview(error, reminder)) is { } fault)
-            return None(fault.Sentence);
+            return NoEmails(fault.Sentence);
 
         var whyNone = NotReached;
         foreach (var (definition, steps) in PathsTo(reminder, span, draft))
@@ -80,11 +80,11 @@ public sealed class DraftReminders(
             var writer = new SimulatedEmails(runToReminder.Province, simulations.DataFor(draft), links, language);
             // Emails with custom wording and emails to leaders come last, but the author wants to see them first.
             var emails = sent.SelectMany(writer.List).Reverse().ToArray();
-            return emails.Length == 0 ? None(NoRecipient) : new(await RenderAsync(emails, day), null);
+            return emails.Length == 0 ? NoEmails(NoRecipient) : new(await RenderAsync(emails, day), null);
         }
-        return None(whyNone);
+        return NoEmails(whyNone);
 
-        DraftReminderView None(Text why) => new([], why.In(language));
+        DraftReminderView NoEmails(Text why) => new([], why.In(language));
     }
 
     /// <summary>Reminders can be designed while other steps and lines of the workflow are unfinished.</summary>

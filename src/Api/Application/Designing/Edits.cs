@@ -44,14 +44,14 @@ internal static class Edits
             var isUnedited = name == "size" || areBothEmpty || JsonNode.DeepEquals(opened[name], sent[name]);
             if (!(isUnedited ? stored : sent).ContainsKey(name))
                 continue;
-            var value = isUnedited ? stored[name]?.DeepClone() : Edited(name, stored[name], opened[name], sent[name]);
+            var value = isUnedited ? stored[name]?.DeepClone() : MergeEditedValue(name, stored[name], opened[name], sent[name]);
             if (stored.ContainsKey(name) || !Containers.Contains(name) || !IsEmpty(value))
                 result[name] = value;
         }
         return result;
     }
 
-    private static JsonNode? Edited(string name, JsonNode? stored, JsonNode? opened, JsonNode? sent) =>
+    private static JsonNode? MergeEditedValue(string name, JsonNode? stored, JsonNode? opened, JsonNode? sent) =>
         (name, stored, opened, sent) switch
         {
             ("activities" or "connections", JsonArray storedList, JsonArray openedList, JsonArray sentList) =>
@@ -79,8 +79,8 @@ internal static class Edits
             if (index < 0)
                 continue;
             result.Add(
-                (storedItem, openedItem, remaining[index]) is (JsonObject was, JsonObject seen, JsonObject now)
-                    ? Merge(was, seen, now, areSteps)
+                (storedItem, openedItem, remaining[index]) is (JsonObject storedObject, JsonObject openedObject, JsonObject sentObject)
+                    ? Merge(storedObject, openedObject, sentObject, areSteps)
                     : remaining[index]?.DeepClone()
             );
             remaining.RemoveAt(index);

@@ -38,7 +38,7 @@ internal static class ForeignIds
         {
             if (
                 IncomingDefinition.Text(step["id"]) is not { Length: > 0 } elsaId
-                || IsOurs(elsaId)
+                || HasOurFormat(elsaId)
                 || renamed.ContainsKey(elsaId)
             )
                 continue;
@@ -58,7 +58,7 @@ internal static class ForeignIds
     }
 
     /// <summary>Whether the id consists of lowercase ASCII letters and digits, joined by hyphens.</summary>
-    public static bool IsOurs(string id) =>
+    public static bool HasOurFormat(string id) =>
         id.Length <= 100
         && id.Split('-') is var parts
         && parts.All(part =>

@@ -49,7 +49,7 @@ public sealed class IncomingDefinition
     ];
 
     private readonly WorkflowDocument file;
-    private string? editedVersion;
+    private string? storedJson;
 
     private IncomingDefinition(WorkflowDocument file) => this.file = file;
 
@@ -115,12 +115,12 @@ public sealed class IncomingDefinition
             refusal = WithElsa2Hint(DefinitionRefusals.UnknownFormat, file);
         else if (document["root"] is not JsonObject root || Text(root["type"]) is not ElsaFormat.Flowchart)
             refusal = WithElsa2Hint(DefinitionRefusals.NotAFlowchart, file);
-        else if (MemberActs.Tidy(Text(document["name"])) is not { Length: > 0 and <= MaxNameLength } name)
+        else if (MemberActs.NormalizeName(Text(document["name"])) is not { Length: > 0 and <= MaxNameLength } name)
             refusal = DefinitionRefusals.NameMissing;
         else if (Activities(root).Count() is > MaxSteps and var steps)
             refusal = DefinitionRefusals.TooManySteps(steps, MaxSteps);
-        else if (imported && Scripts(root).Take(5).ToArray() is { Length: > 0 } scripts)
-            refusal = DefinitionRefusals.Scripts(scripts);
+        else if (imported && UnsupportedExpressions(root).Take(5).ToArray() is { Length: > 0 } scripts)
+            refusal = DefinitionRefusals.HasScriptExpressions(scripts);
         else
         {
             if (imported)
@@ -138,7 +138,7 @@ public sealed class IncomingDefinition
 
     /// <summary>If Elsa 2 wrote the file, replaces the refusal's sentence with one that says so.</summary>
     private static Refusal WithElsa2Hint(Refusal refusal, WorkflowDocument file) =>
-        Elsa2.Wrote(file) ? refusal with { Sentence = Elsa2.Sentence } : refusal;
+        Elsa2.IsElsa2File(file) ? refusal with { Sentence = Elsa2.UnsupportedMessage } : refusal;
 
     /// <summary>Gives the workflow our id, and keeps Elsa's id inside it.</summary>
     public void ReplaceId(string id)
@@ -160,14 +160,14 @@ public sealed class IncomingDefinition
     /// Marks this as an edit of a stored workflow. The parts that the editor has not changed are then written exactly
     /// as they are stored.
     /// </summary>
-    internal void BaseOn(string stored) => editedVersion = stored;
+    internal void BaseOn(string stored) => storedJson = stored;
 
     /// <summary>The workflow as it is stored under a version.</summary>
     public string Write(string definitionId, string versionId, int version)
     {
         Normalise(Json);
         DefaultLayout.Apply(Json);
-        var workflow = editedVersion is null ? Json : AppliedTo(editedVersion);
+        var workflow = storedJson is null ? Json : ApplyEditsTo(storedJson);
         workflow["id"] = versionId;
         workflow["definitionId"] = definitionId;
         workflow["name"] = Name;
@@ -178,7 +178,7 @@ public sealed class IncomingDefinition
         return ElsaFormat.Compact(workflow);
     }
 
-    private JsonObject AppliedTo(string stored)
+    private JsonObject ApplyEditsTo(string stored)
     {
         var opened = WorkflowDocument.Parse(stored).Json;
         if (opened["root"] is not JsonObject root)
@@ -342,17 +342,17 @@ public sealed class IncomingDefinition
     private static bool IsElsaSchema(string address) => address.Contains("elsaworkflows.io", StringComparison.Ordinal);
 
     /// <summary>Expressions in a language that does not run here, as "step.input (JavaScript)".</summary>
-    private static IEnumerable<string> Scripts(JsonObject root) =>
+    private static IEnumerable<string> UnsupportedExpressions(JsonObject root) =>
         Activities(root)
             .SelectMany(activity =>
                 activity.SelectMany(property =>
-                    Expressions(property.Value)
+                    ExpressionTypesIn(property.Value)
                         .Where(type => !SupportedExpressions.Contains(type))
                         .Select(type => $"{Label(activity)}.{property.Key}: {type}")
                 )
             );
 
-    private static IEnumerable<string> Expressions(JsonNode? value) =>
+    private static IEnumerable<string> ExpressionTypesIn(JsonNode? value) =>
         value switch
         {
             JsonObject wrapped when wrapped["expression"] is JsonObject expression =>
@@ -364,9 +364,9 @@ public sealed class IncomingDefinition
                 .. Text(inner["type"]) is { } type && inner.ContainsKey("value") && inner.Count <= 2
                     ? [type]
                     : Array.Empty<string>(),
-                .. inner.SelectMany(pair => Expressions(pair.Value)),
+                .. inner.SelectMany(pair => ExpressionTypesIn(pair.Value)),
             ],
-            JsonArray list => list.SelectMany(Expressions),
+            JsonArray list => list.SelectMany(ExpressionTypesIn),
             _ => [],
         };
 

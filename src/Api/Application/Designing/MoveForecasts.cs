@@ -55,7 +55,7 @@ public sealed class MoveForecasts(
     {
         var current = referenceData.Current;
         var groups = new Dictionary<CaseGroup, GroupView>();
-        await foreach (var (state, isVisible) in cases.OpenAsync(next.Id, exceptVersion, viewer, cancel))
+        await foreach (var (state, isVisible) in cases.ListOpenAsync(next.Id, exceptVersion, viewer, cancel))
         {
             if (!isVisible || current.Definitions.Find(state.DefinitionVersion) is not { } from)
                 continue;
@@ -63,7 +63,7 @@ public sealed class MoveForecasts(
             var view = groups.GetValueOrDefault(group) ?? NewGroup(group, from, next, language);
             var move = new MigrateCase(from, next.VersionId, mapping, "preview") { By = RunningCases.ActorOf(viewer) };
             var awaitsMapping = view.Vanished && !mapping.ContainsKey(group.Step!);
-            view = (awaitsMapping ? null : await TryAsync(state, move, next, current, cancel)) switch
+            view = (awaitsMapping ? null : await DryRunMoveAsync(state, move, next, current, cancel)) switch
             {
                 Refused refused => WithObstacle(view, refused.Refusal, next, language),
                 Accepted accepted when BecomesOverdue(state, accepted.State, from) => view with
@@ -80,7 +80,7 @@ public sealed class MoveForecasts(
         ];
     }
 
-    private async Task<Decision?> TryAsync(
+    private async Task<Decision?> DryRunMoveAsync(
         CaseState state,
         MigrateCase move,
         Definition next,
@@ -103,14 +103,14 @@ public sealed class MoveForecasts(
         MigrationRefusals.SkippedStepOf(refusal) is { } step
             ? view with
             {
-                Passed = OneMore(view.Passed, next[step].Label.In(language)),
+                Passed = Increment(view.Passed, next[step].Label.In(language)),
             }
             : view with
             {
-                Obstacles = OneMore(view.Obstacles, refusal.Sentence.In(language)),
+                Obstacles = Increment(view.Obstacles, refusal.Sentence.In(language)),
             };
 
-    private static ImmutableSortedDictionary<string, int> OneMore(
+    private static ImmutableSortedDictionary<string, int> Increment(
         ImmutableSortedDictionary<string, int> counts,
         string key
     ) => counts.SetItem(key, counts.GetValueOrDefault(key) + 1);

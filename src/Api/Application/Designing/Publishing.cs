@@ -100,7 +100,7 @@ public sealed class PublishingCommands(
         var problems = checks.Defects(document);
         var canRun = problems.All(problem => problem.Severity != Severity.Error);
         return new PreviewView(
-            comparison.OfDraft(before is null ? null : WorkflowDocument.Parse(before), document),
+            comparison.ChangesOfDraft(before is null ? null : WorkflowDocument.Parse(before), document),
             [.. problems.Select(CheckView.From)],
             groups,
             groups.Sum(group => group.Count)
@@ -158,7 +158,7 @@ public sealed class PublishingCommands(
         string procedure,
         int? revision,
         string? reason,
-        ImmutableArray<CaseGroup> move,
+        ImmutableArray<CaseGroup> groupsToMove,
         ImmutableSortedDictionary<string, string> mapping,
         Viewer viewer,
         Language language
@@ -175,10 +175,10 @@ public sealed class PublishingCommands(
             if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
                 return DefinitionRefusals.ToRefusal(errors);
             var document = WorkflowDocument.Parse(latest.Json);
-            var total = await CountMovingAsync(procedure, move, mapping, document.ToDefinition(), viewer);
+            var total = await CountMovingAsync(procedure, groupsToMove, mapping, document.ToDefinition(), viewer);
             if (total.IsRefused)
                 return total.Refusal;
-            if (await rehearsals.RefusalAsync(document.ToDefinition()) is { } deadEnd)
+            if (await rehearsals.RefuseIfDeadEndAsync(document.ToDefinition()) is { } deadEnd)
                 return deadEnd;
             var previous = referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId;
             var publication = new Publication(
@@ -187,13 +187,13 @@ public sealed class PublishingCommands(
                 previous,
                 versions.Now,
                 viewer.Person,
-                new RequestedMigration(move, mapping, reason!.Trim(), total.Value),
+                new RequestedMigration(groupsToMove, mapping, reason!.Trim(), total.Value),
                 0,
                 [],
                 null
             );
-            var act = new GuardedPublication(procedure, latest.Version.Revision, reason.Trim(), move, mapping);
-            if (await inForce.PublishAsync(latest, act, viewer, PublicationStore.Insert(publication)) is { } refusal)
+            var guardedPublication = new GuardedPublication(procedure, latest.Version.Revision, reason.Trim(), groupsToMove, mapping);
+            if (await inForce.PublishAsync(latest, guardedPublication, viewer, PublicationStore.BuildInsertCall(publication)) is { } refusal)
                 return refusal;
         }
         else if (
@@ -255,12 +255,12 @@ public sealed class PublishingCommands(
     private async Task MoveAsync(string procedure, Viewer viewer, Language language)
     {
         var publication = (await publications.LatestAsync(procedure))!;
-        var asked = publication.Asked;
-        if (asked.Move.IsEmpty)
+        var requested = publication.Asked;
+        if (requested.Move.IsEmpty)
             return;
-        var move = new VersionMove(procedure, publication.VersionId, asked.Reason, asked.Move.Contains)
+        var move = new VersionMove(procedure, publication.VersionId, requested.Reason, requested.Move.Contains)
         {
-            Mapping = asked.Mapping,
+            Mapping = requested.Mapping,
             OnProgress = moved => publications.AddMovedAsync(publication.VersionId, moved),
         };
         var result = await moves.MoveAsync(move, viewer, language);
@@ -272,7 +272,7 @@ public sealed class PublishingCommands(
     /// </summary>
     private async Task<Result<int>> CountMovingAsync(
         string procedure,
-        ImmutableArray<CaseGroup> move,
+        ImmutableArray<CaseGroup> groupsToMove,
         ImmutableSortedDictionary<string, string> mapping,
         Definition next,
         Viewer viewer
@@ -280,12 +280,12 @@ public sealed class PublishingCommands(
     {
         var total = 0;
         var missing = new SortedDictionary<string, Text>(StringComparer.Ordinal);
-        if (!move.IsEmpty)
-            await foreach (var (state, isVisible) in cases.OpenAsync(procedure, null, viewer, default))
+        if (!groupsToMove.IsEmpty)
+            await foreach (var (state, isVisible) in cases.ListOpenAsync(procedure, null, viewer, default))
             {
                 if (
                     referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from
-                    || !move.Contains(RunningCases.GroupOf(state, from))
+                    || !groupsToMove.Contains(RunningCases.GroupOf(state, from))
                 )
                     continue;
                 // A restricted case whose step is gone stays on its version, and the response does not reveal it.
@@ -293,9 +293,9 @@ public sealed class PublishingCommands(
                     continue;
                 total++;
                 // A case that may be at a removed secret step stays, so nobody is asked where it should go.
-                var places = state.Tokens.Values.Select(token => token.Node).Except(from.SecretSteps());
+                var currentSteps = state.Tokens.Values.Select(token => token.Node).Except(from.SecretSteps());
                 foreach (
-                    var node in places.Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))
+                    var node in currentSteps.Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))
                 )
                     missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }
@@ -333,7 +333,7 @@ public sealed class PublishingCommands(
         if (group.Step is null || referenceData.Current.Definitions.Find(group.Version) is not { } from)
             return null;
         var states = await cases
-            .OpenAsync(procedure, null, viewer, default)
+            .ListOpenAsync(procedure, null, viewer, default)
             .Where(found => found.IsVisible && RunningCases.GroupOf(found.State, from) == group)
             .Select(found => found.State)
             .Take(BatchSize)

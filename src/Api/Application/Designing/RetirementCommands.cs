@@ -24,11 +24,11 @@ public sealed class RetirementCommands(
     CaseClock clock
 )
 {
-    private static readonly AuditAct Stopped = new("procedure-stopped", (row, words) =>
+    private static readonly AuditAct RetiredAct = new("procedure-stopped", (row, words) =>
         new($"Thôi dùng quy trình {row.OtherName}.", $"Stopped using the procedure {words.ProcedureInEnglish}.")
     );
 
-    private static readonly AuditAct UsedAgain = new("procedure-used-again", (row, words) =>
+    private static readonly AuditAct ReinstatedAct = new("procedure-used-again", (row, words) =>
         new($"Dùng lại quy trình {row.OtherName}.", $"Put the procedure {words.ProcedureInEnglish} back into use.")
     );
 
@@ -61,7 +61,7 @@ public sealed class RetirementCommands(
                     $"The reason cannot be longer than {MaxReasonLength} characters."
                 )
             );
-        return await SetInForceAsync(inForce, false, by, Stopped, reason.Trim()) ? null : NotInUse;
+        return await SetInForceAsync(inForce, false, by, RetiredAct, reason.Trim()) ? null : NotInUse;
     }
 
     /// <summary>Puts the last used version back into force, if everything that it refers to still exists.</summary>
@@ -87,7 +87,7 @@ public sealed class RetirementCommands(
             { IsEmpty: false } errors
         )
             return DefinitionRefusals.ToRefusal(errors);
-        await SetInForceAsync(last, true, by, UsedAgain, reason);
+        await SetInForceAsync(last, true, by, ReinstatedAct, reason);
         return null;
     }
 
@@ -105,12 +105,12 @@ public sealed class RetirementCommands(
             {
                 await AuditLog.LockAsync(transaction);
                 var wasInForce = false;
-                await transaction.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => wasInForce = found));
+                await transaction.ReadAsync(DefinitionVersionStore.BuildIsInForceQuery(version.Id, found => wasInForce = found));
                 if (wasInForce == inForce)
                     return false;
                 await transaction.CommitAsync([
-                    DefinitionVersionStore.Setting(version.Id, inForce),
-                    await AuditLog.AddingAsync(
+                    DefinitionVersionStore.BuildSetInForceCall(version.Id, inForce),
+                    await AuditLog.BuildAddCallsAsync(
                         transaction,
                         clock.Now,
                         by.Person,
@@ -118,7 +118,7 @@ public sealed class RetirementCommands(
                         act,
                         new(Other: version.Name, Reason: reason)
                     ),
-                    ReferenceDataCache.Invalidating(),
+                    ReferenceDataCache.BuildInvalidateCall(),
                 ]);
                 return true;
             },

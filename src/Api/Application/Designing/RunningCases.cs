@@ -14,7 +14,7 @@ public sealed class RunningCases(PublicationStore publications)
 {
     internal const int BatchSize = 200;
 
-    internal async IAsyncEnumerable<(CaseState State, bool IsVisible)> OpenAsync(
+    internal async IAsyncEnumerable<(CaseState State, bool IsVisible)> ListOpenAsync(
         string procedure,
         string? exceptVersion,
         Viewer viewer,

@@ -85,12 +85,12 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             where only is null || @case == only
             from paper in CasePapers.List(@case.Entries, @case.Definition, context)
             // a paper that lists many cases gets one row, for this case
-            let builder = Writer(@case, paper, paper.Definition.List ? [Writer(@case, paper, []).AsRow(1)] : [])
+            let builder = CreateBuilder(@case, paper, paper.Definition.List ? [CreateBuilder(@case, paper, []).AsRow(1)] : [])
             select (@case.Definition.Id, paper, builder);
 
-        MergeFieldBuilder Writer(SimulatedCase @case, CasePaper paper, Dictionary<string, object?>[] list)
+        MergeFieldBuilder CreateBuilder(SimulatedCase @case, CasePaper paper, Dictionary<string, object?>[] list)
         {
-            var state = PaperPrinter.AsOf(@case.Entries, paper.Entry);
+            var state = PaperPrinter.StateAfterEntry(@case.Entries, paper.Entry);
             var paperEntry = @case.Entries.First(entry => entry.Number == paper.Entry);
             return new(paper, state, paperEntry, @case.Definition, context, names, citations)
             {

@@ -72,13 +72,13 @@ public sealed class TemplatePreviews(
         text ??= templates.Texts[name] ?? "";
         var edited = templates.Texts.With(name, text);
         var uses = TemplateKind.UsesOf(name, edited, context.Drawn).ToArray();
-        var faults = TemplateKind.Faults(name, text, TemplateEngine.WithCompileCheck(context));
+        var faults = TemplateKind.FindFaults(name, text, TemplateEngine.WithCompileCheck(context));
         var (paper, values, number) = await MergeValuesAsync(viewer, uses, caseId, cancel);
         var fields = PaperFields.Build(uses, context.Rules);
         values ??= PlaceholderValues(fields);
         // A shared part is previewed on a paper that includes it.
-        var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);
-        var (html, printFault) = faults.IsEmpty ? new TemplateEngine(edited).Print(printed, values) : default;
+        var templateToPrint = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.DefaultTemplate);
+        var (html, printFault) = faults.IsEmpty ? new TemplateEngine(edited).Print(templateToPrint, values) : default;
         if (printFault is not null)
             faults = [printFault];
         return new(
@@ -125,14 +125,14 @@ public sealed class TemplatePreviews(
     public IReadOnlyList<(string Key, string Name)> Parts(Language language) =>
         [
             .. TemplateNames(referenceData.Current, clock.Today)
-                .Where(template => template.Key[0] == TemplateKind.Part)
+                .Where(template => template.Key[0] == TemplateKind.SharedPartPrefix)
                 .Select(template => (template.Key, template.Name.In(language))),
         ];
 
     /// <summary>The templates with which a paper may be printed, sorted by name.</summary>
     public static IEnumerable<WordView> PaperTemplates(ReferenceData current, DateOnly today) =>
         TemplateNames(current, today)
-            .Where(template => template.Key[0] != TemplateKind.Part)
+            .Where(template => template.Key[0] != TemplateKind.SharedPartPrefix)
             .Select(template => new WordView(template.Key, template.Name))
             .OrderBy(word => word.Label.Vi, StringComparer.InvariantCultureIgnoreCase);
 
@@ -140,7 +140,7 @@ public sealed class TemplatePreviews(
         current
             .ContextOn(today)
             .All(Templates)
-            .Select(item => (item.Key, Templates.NameOf(item.Key, item.Shown(today).Content)));
+            .Select(item => (item.Key, Templates.NameOf(item.Key, item.PeriodToShow(today).Content)));
 
     /// <summary>What the template is called.</summary>
     public string NameOf(string key, Language language) =>
@@ -151,7 +151,7 @@ public sealed class TemplatePreviews(
         ?? key;
 
     /// <summary>The text that comes with the program; null: the office made the template itself.</summary>
-    public string? Shipped(string key) => referenceData.Current.Shipped.Templates.GetValueOrDefault(key);
+    public string? ShippedText(string key) => referenceData.Current.Shipped.Templates.GetValueOrDefault(key);
 
     private static OverrideKind Templates => OverrideKinds.Find(TemplateKind.Kind)!;
 

@@ -49,7 +49,7 @@ public sealed class VersionComparison(
 
     /// <summary>All that a publication changes, also outside the workflow.</summary>
     /// <param name="inForce">null for a new procedure</param>
-    public ChangeView[] OfDraft(WorkflowDocument? inForce, WorkflowDocument draft)
+    public ChangeView[] ChangesOfDraft(WorkflowDocument? inForce, WorkflowDocument draft)
     {
         var pending = new PendingOverrides(draft.ToDefinition(), referenceData.Current, clock.Today);
         var workflowChanges = inForce is null ? [new(null, TextView.From(NewProcedure))] : Between(inForce, draft);
@@ -70,7 +70,7 @@ public sealed class VersionComparison(
     /// Describes a new version to a second person. What people have changed is listed in full.
     /// What comes unchanged from a shipped update is summed up by the release's notes.
     /// </summary>
-    internal async Task<Text[]> ForApproverAsync(WorkflowDocument before, WorkflowDocument after)
+    internal async Task<Text[]> DescribeForApproverAsync(WorkflowDocument before, WorkflowDocument after)
     {
         var changes = ChangesBetween(before, after).ToArray();
         var oldOrigin = await OriginOfAsync(before);
@@ -78,20 +78,20 @@ public sealed class VersionComparison(
         if (oldOrigin is null || newOrigin is null || NumberOf(newOrigin) <= NumberOf(oldOrigin))
             return [.. changes.Select(change => change.Sentence)];
 
-        var ofRelease = DefinitionChanges.PathsBetween(oldOrigin, newOrigin);
-        var ofOffice = DefinitionChanges
+        var releasePaths = DefinitionChanges.PathsBetween(oldOrigin, newOrigin);
+        var officePaths = DefinitionChanges
             .PathsBetween(oldOrigin, before)
             .AddRange(DefinitionChanges.PathsBetween(newOrigin, after));
-        var isShipped = changes.ToLookup(change => ofRelease.Contains(change.Path) && !ofOffice.Any(change.Touches));
+        var changesByIsShipped = changes.ToLookup(change => releasePaths.Contains(change.Path) && !officePaths.Any(change.Touches));
         var notes = files
             .Notes[after.ToDefinition().Id]
             .Where(note =>
-                note.Version > NumberOf(oldOrigin) && isShipped[true].Any(change => note.Explains(change.Path))
+                note.Version > NumberOf(oldOrigin) && changesByIsShipped[true].Any(change => note.Explains(change.Path))
             );
-        var count = isShipped[true].Count();
+        var count = changesByIsShipped[true].Count();
         return
         [
-            .. isShipped[false].Select(change => change.Sentence),
+            .. changesByIsShipped[false].Select(change => change.Sentence),
             new(
                 $"Ngoài ra có {count} thay đổi lấy nguyên từ bản cập nhật của hệ thống, không do người quản trị viết.",
                 $"In addition, {Plural.Format(count, "change comes", "changes come")} from a shipped update, not from the administrator."

@@ -23,7 +23,7 @@ namespace Procedures.Api.Application.Designing;
 [Singleton]
 public sealed class VersionInForce(
     DefinitionVersionStore versions,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     ReferenceDataCache referenceData,
     VersionComparison comparison,
     OverrideCommands overrides,
@@ -77,7 +77,7 @@ public sealed class VersionInForce(
         GuardedPublication act,
         Viewer by,
         params Call[] extraCalls
-    ) => rule.GuardAsync(ActingUser.From(by), async guard =>
+    ) => twoPersonRule.GuardAsync(ActingUser.From(by), async guard =>
         {
             var name = draft.Version.Name;
             var definition = WorkflowDocument.Parse(draft.Json).ToDefinition();
@@ -94,7 +94,7 @@ public sealed class VersionInForce(
             );
             if ((by.Administrator ? guard.Check(act, change) : Refusal.NotAllowed) is { } refusal)
                 return refusal;
-            var record = Recording(
+            var writeAudit = CreateAuditWriter(
                 guard,
                 by,
                 entries,
@@ -108,7 +108,7 @@ public sealed class VersionInForce(
                     act.Reason,
                     by.Person,
                     by.Name,
-                    record,
+                    writeAudit,
                     extraCalls
                 )
             )
@@ -118,7 +118,7 @@ public sealed class VersionInForce(
         });
 
     internal Task<Refusal?> UndoAsync(Publication publication, string previous, Viewer by) =>
-        rule.GuardAsync(ActingUser.From(by), async guard =>
+        twoPersonRule.GuardAsync(ActingUser.From(by), async guard =>
         {
             if (await versions.JsonAsync(previous) is not { } json)
                 return DefinitionRefusals.NoSuchDefinition;
@@ -127,7 +127,7 @@ public sealed class VersionInForce(
                 $"Thu hồi công bố quy trình {undone.Name.Vi}",
                 $"Undo the publication of {undone.Name.En}"
             );
-            var entries = PendingOverrides.Undoing(undone, referenceData.Current, clock.Today);
+            var entries = PendingOverrides.EntriesToUndo(undone, referenceData.Current, clock.Today);
             if (CheckTemplates(json, referenceData.Current.With(entries)) is { } unprintable)
                 return unprintable;
             var movesCases = !publication.Asked.Move.IsEmpty;
@@ -137,12 +137,12 @@ public sealed class VersionInForce(
                 { } refusal
             )
                 return refusal;
-            var record = Recording(guard, by, entries, Undone, new(Other: undone.Name.Vi, Detail: $"{undone.Version}"));
+            var writeAudit = CreateAuditWriter(guard, by, entries, Undone, new(Other: undone.Name.Vi, Detail: $"{undone.Version}"));
             await versions.PutBackAsync(
                 previous,
                 undone.VersionId,
-                record,
-                PublicationStore.MarkUndone(undone.VersionId, versions.Now)
+                writeAudit,
+                PublicationStore.BuildMarkUndoneCall(undone.VersionId, versions.Now)
             );
             recounts.Wake();
             return (Refusal?)null;
@@ -199,7 +199,7 @@ public sealed class VersionInForce(
         if (
             ruleChange is null
             && !(movesCases && before is not null && GuardedVotes.Differ(before, after))
-            && !GuardedWorkflows.CanWiden(published, before, after)
+            && !GuardedWorkflows.CanChangeAccess(published, before, after)
             && !GuardedRecords.AreUsedBy(after, current.Rules)
         )
             return null;
@@ -212,7 +212,7 @@ public sealed class VersionInForce(
                     "This new procedure is restricted, reads sanctions or assigns posts."
                 ),
             ]
-            : await comparison.ForApproverAsync(before, after);
+            : await comparison.DescribeForApproverAsync(before, after);
         var isRestricted = after.ToDefinition().Class.IsNeedToKnow();
         if (inForce is not null && inForce.Class.IsNeedToKnow() != isRestricted)
             changes = changes.Prepend(isRestricted ? NowRestricted : NoLongerRestricted);
@@ -227,7 +227,7 @@ public sealed class VersionInForce(
         };
     }
 
-    private Func<ITransaction, Task> Recording(
+    private Func<ITransaction, Task> CreateAuditWriter(
         AccessGuard guard,
         Viewer by,
         OverrideEntry[] entries,
@@ -239,7 +239,7 @@ public sealed class VersionInForce(
             await guard.BeginAsync(transaction);
             await AuditLog.WriteAsync(transaction, clock.Now, guard.By.Person, guard.By.Name, act, entry);
             if (entries.Length > 0)
-                await transaction.WriteAsync((await overrides.AddingAsync(transaction, by, entries))!);
+                await transaction.WriteAsync((await overrides.BuildAddCallsAsync(transaction, by, entries))!);
         };
 }
 

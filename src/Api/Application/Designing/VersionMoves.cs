@@ -46,7 +46,7 @@ public sealed class VersionMoves(
             version => version.Origin
         );
         var chosen = cases
-            .OpenAsync(move.Procedure, exceptVersion: move.Version, viewer, default)
+            .ListOpenAsync(move.Procedure, exceptVersion: move.Version, viewer, default)
             .Select(found => found.State)
             .Where(state => move.Includes(RunningCases.GroupOf(state, VersionOf(state))));
         return await RunAsync(chosen, Migration, move.OnProgress, language);
@@ -69,7 +69,7 @@ public sealed class VersionMoves(
     )
     {
         var chosen = cases
-            .OpenAsync(version.Id, exceptVersion: null, viewer, default)
+            .ListOpenAsync(version.Id, exceptVersion: null, viewer, default)
             .Select(found => found.State)
             .Where(state => state.DefinitionVersion == version.VersionId && includes(state));
         var undo = new UndoMigration(reason) { By = RunningCases.ActorOf(viewer) };
@@ -94,7 +94,7 @@ public sealed class VersionMoves(
             var moved = 0;
             await Parallel.ForEachAsync(batch, options, async (state, _) =>
             {
-                var result = await TryAsync(state, command(state));
+                var result = await RunOrRefuseAsync(state, command(state));
                 if (state.Class.IsNeedToKnow())
                     return;
                 if (result is RunResult.Refused refused)
@@ -109,7 +109,7 @@ public sealed class VersionMoves(
         return new(total, [.. stayed.OrderBy(failure => failure.Case, StringComparer.Ordinal)]);
     }
 
-    private async Task<RunResult> TryAsync(CaseState state, Command command)
+    private async Task<RunResult> RunOrRefuseAsync(CaseState state, Command command)
     {
         try
         {

@@ -134,7 +134,7 @@ public sealed record Vocabulary(
                 .. RecordKinds.All.Select(kind => RecordView(kind)),
                 .. rules.OfficeKinds(today).Select(kind => RecordView(kind.Rule.AsKind(kind.Id), kind.Rule)),
             ],
-            SystemPaths.With(catalogue.Roles),
+            SystemPaths.AllIncludingPosts(catalogue.Roles),
             [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldKind.IdOf(type), type.Kind.Name))],
             Comparisons,
             [.. templates],

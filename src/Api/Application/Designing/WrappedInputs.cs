@@ -37,17 +37,17 @@ public static class WrappedInputs
         {
             RemoveIfNull(value.AsObject(), "memoryReference");
             if (input.Syntax == Condition)
-                Parse(expression);
+                ParseCondition(expression);
         }
         foreach (var branch in CasesOf(input, value))
         {
             RemoveIfNull(branch, "activity");
             if (branch["condition"] is JsonObject condition && IsExpression(condition))
-                Parse(condition);
+                ParseCondition(condition);
         }
     }
 
-    private static void Parse(JsonObject expression)
+    private static void ParseCondition(JsonObject expression)
     {
         var text = IncomingDefinition.Text(expression["value"]);
         if (text is null || IncomingDefinition.ParseOrNull(text) is not { } condition || condition is JsonValue)

@@ -27,7 +27,7 @@ public sealed class CalendarFeeds(
     private const int TokenLength = 32;
     private const int MonthsOfInvitations = 6;
 
-    public Task<bool> HasAsync(Viewer viewer) => store.HasAsync(viewer.Person);
+    public Task<bool> HasFeedAsync(Viewer viewer) => store.HasFeedAsync(viewer.Person);
 
     /// <summary>Creates a new address and revokes the earlier one. Only a hash of the new one is stored.</summary>
     public async Task<string> RenewAsync(Viewer viewer)

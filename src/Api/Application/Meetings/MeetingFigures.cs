@@ -66,8 +66,8 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
     {
         var context = views.Context(viewer, language);
         var figures = await CountAsync(viewer, year, language, top);
-        var isInUse = context.InUse.Feeds(FigureFeed.RegularMeetings, top, context.Today);
-        return new(context.Organisation(top), figures, UnitMeetings.Below(top, figures, context))
+        var isInUse = context.InUse.IsFeedInUseWithin(FigureFeed.RegularMeetings, top, context.Today);
+        return new(context.Organisation(top), figures, UnitMeetings.SumByUnit(top, figures, context))
         {
             NotInUse = !isInUse && figures.Periods.All(period => period.Held.Part == 0),
         };
@@ -90,7 +90,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
             ?? context.Organisations.Root;
         if (context.Organisations.Find(unit) is null)
             return new(year, ShareView.From(0, 0, language), ShareView.From(0, 0, language), [], []);
-        var path = context.Organisations.ReachAt(unit, context.Today);
+        var path = context.Organisations.PathPrefixAt(unit, context.Today);
         var regular = await store.ListAsync(
             viewer.ForReads(),
             path,
@@ -151,7 +151,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
         var today = viewer.Today;
         var meetings = await store.ListAsync(
             viewer.ForReads(),
-            current.Directory.ReachAt(top, today),
+            current.Directory.PathPrefixAt(top, today),
             current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
             [StartedPeriods(today.Year, monthsEach: 1, today)[^1].Id],
             CancellationToken.None
@@ -169,18 +169,18 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
             .Where(period => period.Start <= today)
             .ToArray();
 
-    private static PeriodFigureView Figure(Period period, bool isOver, PeriodMeeting[] owed, ViewContext context) =>
+    private static PeriodFigureView Figure(Period period, bool isOver, PeriodMeeting[] requiredMeetings, ViewContext context) =>
         new(
             period.Id,
             context.Say(period.Name),
             isOver,
-            ShareView.From(owed.Count(meeting => meeting.IsHeld), owed.Length, context.Language),
-            owed.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
-            owed.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry),
-            owed.Count(meeting => meeting.Outcome is null)
+            ShareView.From(requiredMeetings.Count(meeting => meeting.IsHeld), requiredMeetings.Length, context.Language),
+            requiredMeetings.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
+            requiredMeetings.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry),
+            requiredMeetings.Count(meeting => meeting.Outcome is null)
         )
         {
-            DoneOnPaper = owed.Count(meeting => meeting.Outcome == ClosingReasons.DoneOnPaper),
-            Lapsed = owed.Count(meeting => meeting.Outcome == ClosingReasons.Lapsed),
+            DoneOnPaper = requiredMeetings.Count(meeting => meeting.Outcome == ClosingReasons.DoneOnPaper),
+            Lapsed = requiredMeetings.Count(meeting => meeting.Outcome == ClosingReasons.Lapsed),
         };
 }

@@ -14,7 +14,7 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
     /// <summary>
     /// Sums by the units directly below the top, the weakest first. Empty if the page lists the cells one by one.
     /// </summary>
-    internal static UnitMeetings[] Below(OrganisationId top, MeetingFiguresView figures, ViewContext context)
+    internal static UnitMeetings[] SumByUnit(OrganisationId top, MeetingFiguresView figures, ViewContext context)
     {
         if (figures.Cells.Count <= MaxCells)
             return [];
@@ -40,8 +40,8 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
         Language language
     )
     {
-        string[] over = [.. periods.Where(period => period.IsOver).Select(period => period.Period)];
-        var owingAll = over.Length == 0 ? 0 : cells.Count(cell => over.All(cell.Results.ContainsKey));
+        string[] endedPeriods = [.. periods.Where(period => period.IsOver).Select(period => period.Period)];
+        var cellsDueInEveryPeriod = endedPeriods.Length == 0 ? 0 : cells.Count(cell => endedPeriods.All(cell.Results.ContainsKey));
         var held = periods.Select(period =>
             ShareView.From(
                 cells.Count(cell => cell.Results.GetValueOrDefault(period.Period) == PeriodMeeting.Held),
@@ -49,7 +49,7 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
                 language
             )
         );
-        return new(unit, ShareView.From(cells.Count(cell => cell.Keeps), owingAll, language), [.. held]);
+        return new(unit, ShareView.From(cells.Count(cell => cell.Keeps), cellsDueInEveryPeriod, language), [.. held]);
     }
 }
 

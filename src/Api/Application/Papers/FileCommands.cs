@@ -29,7 +29,7 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
         {
             UploadResult.Saved { File: var stored } => stored,
             UploadResult.TooLarge => Refusals.TooLarge(MaxBytes),
-            UploadResult.TooMuch => UploadAllowances.Spent,
+            UploadResult.TooMuch => UploadAllowances.LimitReached,
             _ => WrongType,
         };
 

@@ -36,7 +36,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
     private const int MaxSerial = 99_999;
 
     /// <summary>The name that is shown for a restricted paper in the issuer's series.</summary>
-    internal static readonly Text Restricted = new("Văn bản hạn chế", "Restricted paper");
+    internal static readonly Text RestrictedPaperName = new("Văn bản hạn chế", "Restricted paper");
 
     /// <summary>Lists the series of an organisation's papers; null if there is no such organisation.</summary>
     public async Task<IReadOnlyList<PaperBookView>?> ListAsync(OrganisationId issuer, Language language)
@@ -47,7 +47,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         foreach (var series in SeriesOf(issuer))
         {
             var (_, last) = await PaperBookStore.CurrentBookAsync(
-                Read,
+                ReadAsync,
                 issuer,
                 series.Key,
                 clock.Today,
@@ -58,15 +58,15 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                     series.Key,
                     string.Join(", ", series.Select(paper => paper.In(language)).Distinct()),
                     last,
-                    PaperNumbers.Written(last + 1, series.Key)
+                    PaperNumbers.Format(last + 1, series.Key)
                 )
             );
         }
         return books;
     }
 
-    /// <param name="last">the last number used, by series; other series are not changed</param>
-    public async Task<Refusal?> SetAsync(ActingUser by, OrganisationId issuer, IReadOnlyDictionary<string, int> last)
+    /// <param name="lastBySeries">the last number used, by series; other series are not changed</param>
+    public async Task<Refusal?> SetAsync(ActingUser by, OrganisationId issuer, IReadOnlyDictionary<string, int> lastBySeries)
     {
         if (!by.Administrator)
             return Refusal.NotAllowed;
@@ -80,7 +80,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
             {
                 await AuditLog.LockAsync(session);
                 var calls = new List<Call>();
-                foreach (var (series, used) in last.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+                foreach (var (series, lastUsed) in lastBySeries.OrderBy(pair => pair.Key, StringComparer.Ordinal))
                 {
                     if (!validSeries.Contains(series))
                         return Refusal.Invalid(
@@ -88,36 +88,36 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                             $"{organisation.Name} không có sổ {series}.",
                             $"{organisation.NameEn} has no book {series}."
                         );
-                    if (used is < 0 or > MaxSerial)
+                    if (lastUsed is < 0 or > MaxSerial)
                         return Refusal.Invalid(
                             series,
                             "Đề nghị nhập số, ví dụ 27. Chưa dùng số nào thì nhập 0.",
                             "Enter a number, such as 27, or 0 if none has been used."
                         );
-                    var (book, before) = await CurrentBookAsync(session, organisation, series);
-                    if (used < before)
+                    var (book, storedLast) = await CurrentBookAsync(session, organisation, series);
+                    if (lastUsed < storedLast)
                         return Refusal.Invalid(
                             series,
-                            $"Sổ này đã đến số {before}.",
-                            $"This book has already reached number {before}."
+                            $"Sổ này đã đến số {storedLast}.",
+                            $"This book has already reached number {storedLast}."
                         );
-                    calls.Add(PaperBookStore.Setting(book, used));
+                    calls.Add(PaperBookStore.BuildSetLastNumberCall(book, lastUsed));
                 }
                 if (calls.Count > 0)
                 {
-                    var words = string.Join(
+                    var detail = string.Join(
                         "; ",
-                        last.OrderBy(pair => pair.Key, StringComparer.Ordinal)
+                        lastBySeries.OrderBy(pair => pair.Key, StringComparer.Ordinal)
                             .Select(pair => $"{pair.Key}: {pair.Value}")
                     );
                     calls.Add(
-                        await AuditLog.AddingAsync(
+                        await AuditLog.BuildAddCallsAsync(
                             session,
                             clock.Now,
                             by.Person,
                             by.Name,
                             LastNumbersSet,
-                            new(Organisation: issuer, Other: CommitteeNames.GetName(organisation.Name), Detail: words)
+                            new(Organisation: issuer, Other: CommitteeNames.GetName(organisation.Name), Detail: detail)
                         )
                     );
                     await session.CommitAsync([.. calls]);
@@ -144,11 +144,11 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         // once the term has begun, the number is set in the term's book, and numbering continues there
         if (organisation.Term is not { From: var first } || first > clock.Today)
             return (open, last);
-        var book = open with { Begins = PaperBook.ForTerm(first) };
-        return (book, book == open ? last : await PaperBookStore.LastAsync(session.ReadAsync, book));
+        var book = open with { Begins = PaperBook.BeginsForTerm(first) };
+        return (book, book == open ? last : await PaperBookStore.LastNumberAsync(session.ReadAsync, book));
     }
 
-    private Task Read(Query[] queries) => database.ReadAsync(default, queries);
+    private Task ReadAsync(Query[] queries) => database.ReadAsync(default, queries);
 
     /// <summary>Returns, by series, the papers that this cell or committee numbers in the procedures in force.</summary>
     internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer) =>
@@ -166,6 +166,6 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
             from step in definition.HumanSteps
             where step.Issues is { Series.Length: > 0 } document && (document.Issuer == "cell") == isCell
             let isRestricted = definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()
-            select (step.Issues!.Series, isRestricted ? Restricted : step.Issues!.Name);
+            select (step.Issues!.Series, isRestricted ? RestrictedPaperName : step.Issues!.Name);
     }
 }

@@ -44,7 +44,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     public string GetText(Language language) => $"{Title.In(language)}. {Detail?.In(language)}".TrimEnd();
 
     /// <summary>Returns every notice of a paper. A new kind of notice is added here.</summary>
-    internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperUpdates updates)
+    internal static IEnumerable<PaperNotice> ListFor(CasePaper paper, PaperContent content, PaperUpdates updates)
     {
         if (updates.VoidRows.Count > 0)
             yield return PartlyVoid(updates.VoidRows);

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Papers;
 /// attach the signed sheet or continue. The code holds only a URL and none of the paper's content.
 /// </summary>
 [Singleton]
-public sealed class PaperQrCodes(MailLinks addresses)
+public sealed class PaperQrCodes(MailLinks links)
 {
     private const int DotsPerSquare = 8;
     private static readonly byte[] Black = [0, 0, 0];
@@ -20,14 +20,14 @@ public sealed class PaperQrCodes(MailLinks addresses)
     /// reveal whose it is.
     /// </summary>
     public byte[]? Render(CaseId @case, string paper, string html) =>
-        PaperContent.HasSignature(html) ? Draw(addresses.ToPaper(@case, paper)) : null;
+        PaperContent.HasSignature(html) ? Draw(links.ToPaper(@case, paper)) : null;
 
     /// <summary>Returns the code for a form that is filled in by hand and typed into its step later.</summary>
-    public byte[]? OfStep(string workItem) => Draw(addresses.GetUrl($"/work-items/{workItem}"));
+    public byte[]? RenderForTask(string workItem) => Draw(links.GetUrl($"/work-items/{workItem}"));
 
     private byte[]? Draw(string address)
     {
-        if (!addresses.HasAddress)
+        if (!links.HasAddress)
             return null;
         using var squares = QRCodeGenerator.GenerateQrCode(address, QRCodeGenerator.ECCLevel.L);
         using var picture = new PngByteQRCode(squares);

@@ -199,14 +199,14 @@ public sealed class PaperQueries(
             sheets.Add(await ReadAsync(wanted with { Paper = sheet }, viewer, context));
         sheets = [.. sheets.OrderBy(sheet => sheet.Paper.Date)];
         var updates = await updateQueries.GetAsync(wanted, content, sheets, context);
-        return View(paper, content, found, context) with
+        return ViewOf(paper, content, found, context) with
         {
             Corrections = sheets,
             CorrectedInRegister = paper.Correction?.InRegister ?? [],
             AwaitsCorrection =
                 paper is { Number: not null, LapsedOn: null, Correction: null } && updates.Outdated.Count > 0,
             Successor = SuccessorOf(wanted) is { } successor ? CaseViews.Paper(successor, context) : null,
-            Notices = [.. PaperNotice.On(paper, content, updates)],
+            Notices = [.. PaperNotice.ListFor(paper, content, updates)],
             PartlyVoid = updates.VoidRows.Count > 0 ? PaperNotice.PartlyVoid(updates.VoidRows) : null,
         };
     }
@@ -225,7 +225,7 @@ public sealed class PaperQueries(
             )
             : null;
 
-    internal PrintedPaperView View(CasePaper paper, PaperContent content, FoundCase found, ViewContext context)
+    internal PrintedPaperView ViewOf(CasePaper paper, PaperContent content, FoundCase found, ViewContext context)
     {
         var state = found.State;
         var grounds = content.Grounds.Select(ground => new GroundView(
@@ -234,8 +234,8 @@ public sealed class PaperQueries(
             ground.Cited
         ));
         var assumed = content.Assumed.Select(value => new AssumedView(context.Say(value.Words), value.Rule));
-        var classThen = PaperPrinter.AsOf(found.Entries, paper.Entry).Class;
-        var isRestricted = Projection.ClassOf(paper.Step, classThen, found.Definition).IsNeedToKnow();
+        var classAtPaper = PaperPrinter.StateAfterEntry(found.Entries, paper.Entry).Class;
+        var isRestricted = Projection.ClassOf(paper.Step, classAtPaper, found.Definition).IsNeedToKnow();
         return new(
             CaseViews.Paper(paper, context),
             state.Number,

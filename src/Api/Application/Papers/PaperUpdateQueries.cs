@@ -38,13 +38,13 @@ public sealed class PaperUpdateQueries(
             var html = content.Html;
             // a correction names the wrong value on purpose
             var correcting = sheets.Select(sheet => sheet.Html).Append(wanted.Paper.Correction is null ? "" : html);
-            var said = correcting
+            var alreadyStated = correcting
                 .Select(CorrectedPeople.TextOf)
                 .Concat(outdated.Select(known => $"{known.Change?.Was}\n{known.Change?.Now}"))
                 .ToArray();
-            var ofPeople = await people.OnAsync(wanted, html, vietnamese);
+            var personCorrections = await people.FindOutdatedAsync(wanted, html, vietnamese);
             outdated.AddRange(
-                ofPeople.Where(later => !said.Any(text => CorrectedWords.HasBothValues(text, later.Change!)))
+                personCorrections.Where(later => !alreadyStated.Any(text => CorrectedWords.HasBothValues(text, later.Change!)))
             );
         }
         return new(

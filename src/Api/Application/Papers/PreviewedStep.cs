@@ -29,7 +29,7 @@ internal sealed record PreviewedStep(FoundCase Case, IReadOnlyList<CasePaper> Pa
             events
         );
         var after = found with { Entries = [.. found.Entries, entry] };
-        var papers = CasePapers.List(after.Entries, after.Definition, context, sketched: isSketch ? number : null);
+        var papers = CasePapers.List(after.Entries, after.Definition, context, sketchEntry: isSketch ? number : null);
         return new(after, papers.FindAll(paper => paper.Entry == number), isSketch);
     }
 }

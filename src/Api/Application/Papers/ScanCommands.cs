@@ -37,7 +37,7 @@ public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCom
         string lineId,
         IEnumerable<string> files,
         Idempotency? idempotency = null
-    ) => DoAsync(viewer, id, lineId, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
+    ) => RunOnLineAsync(viewer, id, lineId, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
 
     /// <summary>Removes a scan from its line.</summary>
     public Task<CommandResult> RemoveAsync(
@@ -48,7 +48,7 @@ public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCom
         string reason,
         Idempotency? idempotency = null
     ) =>
-        DoAsync(
+        RunOnLineAsync(
             viewer,
             id,
             lineId,
@@ -57,11 +57,11 @@ public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCom
             idempotency
         );
 
-    private async Task<CommandResult> DoAsync(
+    private async Task<CommandResult> RunOnLineAsync(
         Viewer viewer,
         CaseId? id,
         string lineId,
-        Func<ScannedLine, Actor, Command> command,
+        Func<ScannedLine, Actor, Command> createCommand,
         Idempotency? idempotency
     )
     {
@@ -72,6 +72,6 @@ public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCom
         // checked here, because the engine checks no permission once the case has ended
         if (!found.May.Scan)
             return CommandResult.Refused(Refusal.NotAllowed);
-        return await commands.RunAsync(viewer, caseId, by => command(line, by), _ => true, idempotency);
+        return await commands.RunAsync(viewer, caseId, by => createCommand(line, by), _ => true, idempotency);
     }
 }

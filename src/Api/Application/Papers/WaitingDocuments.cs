@@ -115,7 +115,7 @@ public sealed class WaitingDocuments(
     /// </summary>
     /// <param name="date">null: the date in the form, else today</param>
     /// <param name="given">null: the next number of the register</param>
-    public async Task<Result<ReadyDocument>> TryAsync(
+    public async Task<Result<ReadyDocument>> DryRunAsync(
         Viewer viewer,
         WorkItemKey key,
         DateOnly? date = null,

@@ -14,7 +14,7 @@ internal static class DetailAccess
 
     /// <summary>Returns a filter that searches one of the members' details instead of their names.</summary>
     /// <param name="detail">null for the name</param>
-    public static MemberFilter Searching(
+    public static MemberFilter WithDetailSearch(
         MemberFilter filter,
         string? detail,
         Viewer viewer,

@@ -22,11 +22,11 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
     public async Task<IReadOnlyList<MemberCase>> ListAsync(Viewer viewer, MemberView member, Language language)
     {
         var context = views.Context(viewer, language);
-        var withLists = definitions.Published.Where(definition =>
+        var proceduresWithMemberLists = definitions.Published.Where(definition =>
             definition.SubjectKind == Subject.OrganisationKind && MemberColumns(definition).Any()
         );
-        var readable = await FindAsync(viewer.ForReads(), member, withLists, context);
-        var rows = readable.Select(state => Row(state, context));
+        var readable = await FindAsync(viewer.ForReads(), member, proceduresWithMemberLists, context);
+        var rows = readable.Select(state => RowOf(state, context));
         if (member.Id == viewer.Person.Value)
         {
             // A member sees the status of their own ordinary cases, but cannot open them: their pages contain what others wrote.
@@ -34,9 +34,9 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             {
                 HidesRestricted = true,
             };
-            var reports = withLists.Where(definition => definition.Situations.Any(situation => situation.NamesMember));
+            var reports = proceduresWithMemberLists.Where(definition => definition.Situations.Any(situation => situation.NamesMember));
             var own = await FindAsync(ordinary, member, reports, context);
-            rows = rows.UnionBy(own.Select(state => Row(state, context) with { Id = null }), row => row.Number);
+            rows = rows.UnionBy(own.Select(state => RowOf(state, context) with { Id = null }), row => row.Number);
         }
         return [.. rows.OrderByDescending(row => row.OpenedOn)];
     }
@@ -44,7 +44,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
     private async Task<CaseState[]> FindAsync(
         ReadScope scope,
         MemberView member,
-        IEnumerable<Definition> withLists,
+        IEnumerable<Definition> procedures,
         ViewContext context
     )
     {
@@ -58,7 +58,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
         var ofOrganisations = await cases.ListAsync(
             scope,
             [.. paths],
-            [.. withLists.Select(definition => definition.Id)],
+            [.. procedures.Select(definition => definition.Id)],
             context.Today.AddYears(-1)
         );
         return [.. aboutMember, .. ofOrganisations.Where(state => ListsMember(state, member.Id))];
@@ -82,7 +82,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
                     .Any(row => Value.GetValue(row.Json, column.Column).Whole == member)
             );
 
-    private MemberCase Row(CaseState state, ViewContext context)
+    private MemberCase RowOf(CaseState state, ViewContext context)
     {
         var definition = views.Definition(state);
         return new(

@@ -25,7 +25,7 @@ public sealed record MemberQuery(
 [Singleton]
 public sealed class MemberQueries(
     MemberStore members,
-    ListedMemberStore listed,
+    ListedMemberStore listedMembers,
     CaseQueries cases,
     UserStore users,
     MemberReads reads,
@@ -41,9 +41,9 @@ public sealed class MemberQueries(
             QueryValues.OneOf("state", query.State, MemberStates.Filters),
             query.Cursor
         );
-        filter = DetailAccess.Searching(filter, query.Detail, viewer, context.Organisations);
+        filter = DetailAccess.WithDetailSearch(filter, query.Detail, viewer, context.Organisations);
         var page = await members.ListAsync(viewer.ForReads(), filter);
-        MemberView[] found = [.. page.Items.Select(row => Row(row, context))];
+        MemberView[] found = [.. page.Items.Select(row => ViewOfListRow(row, context))];
         await reads.RecordAsync(viewer, found.Select(member => member.Id));
         return new Page<MemberView>(found, page.Next);
     }
@@ -79,7 +79,7 @@ public sealed class MemberQueries(
     /// <summary>Returns the ids of the office's own columns that a cell uses.</summary>
     public async Task<string[]> OwnDetailsAsync(Viewer viewer, OrganisationId cell) =>
         MaySeeDetails(viewer, cell)
-            ? await listed.OwnDetailsAsync(
+            ? await listedMembers.CustomColumnIdsAsync(
                 () => members.AllAsync(viewer.ForReads(), new() { Cells = [cell] }),
                 viewer.Today
             )
@@ -110,7 +110,7 @@ public sealed class MemberQueries(
         var visibility = VisibilityOfSanctions(found.Record.Cell, context);
         var restricted =
             visibility == SanctionVisibility.Nothing
-                ? await members.RestrictedAsync(viewer.ForReads(), found.History)
+                ? await members.HiddenCausesAsync(viewer.ForReads(), found.History)
                 : [];
         var acts = found.History.Select(row => RegisterRows.ActOf(row.Cause)).OfType<int>().Distinct().ToArray();
         var manualCauses =
@@ -118,12 +118,12 @@ public sealed class MemberQueries(
                 ? []
                 : (await users.ActsAsync(null, acts)).ToDictionary(
                     row => row.Number,
-                    row => RegisterWords.Cause(row, context)
+                    row => RegisterWords.DescribeCause(row, context)
                 );
         var unpaid = await members.RecordsAsync(id, RecordKinds.Unpaid, context.Now);
         var details = id == viewer.Person || MaySeeDetails(viewer, found.Record.Cell) ? found.Record.Details : default;
         return new MemberPageView(
-            View(found.Record, context),
+            ViewOf(found.Record, context),
             // A row from a case that the viewer may not see is shown only if everybody can see its effect: the
             // membership ended.
             [
@@ -154,7 +154,7 @@ public sealed class MemberQueries(
                 return "";
             if (RegisterRows.ActOf(row.Cause) is { } act && manualCauses.TryGetValue(act, out var text))
                 return text;
-            return Cause(row.Cause, memberCases.Items, context.Language);
+            return DescribeCause(row.Cause, memberCases.Items, context.Language);
         }
     }
 
@@ -167,7 +167,7 @@ public sealed class MemberQueries(
         history.GroupBy(row => (row.ValidFrom, row.RecordedAt)).Select(written => written.Last());
 
     /// <summary>Where a row comes from, in words; a case that the viewer may not see is not named.</summary>
-    private static string Cause(string cause, IEnumerable<CaseRowView> cases, Language language)
+    private static string DescribeCause(string cause, IEnumerable<CaseRowView> cases, Language language)
     {
         if (cause == "import")
             return language.Say("Số liệu ban đầu", "Initial data");
@@ -189,7 +189,7 @@ public sealed class MemberQueries(
     private static string StateOf(string state, OrganisationId cell, ViewContext context) =>
         state == MemberStates.Expelled ? MemberStates.Redact(state, VisibilityOfSanctions(cell, context)) : state;
 
-    private static MemberView Row(MemberListRow row, ViewContext context) =>
+    private static MemberView ViewOfListRow(MemberListRow row, ViewContext context) =>
         new(
             row.Person.Value,
             row.Name,
@@ -209,7 +209,7 @@ public sealed class MemberQueries(
             PrecisionOf(row.JoinKnown)
         );
 
-    private static MemberView View(MemberRecord record, ViewContext context) =>
+    private static MemberView ViewOf(MemberRecord record, ViewContext context) =>
         new(
             record.Id.Value,
             record.Name,
@@ -233,7 +233,7 @@ public sealed class MemberQueries(
         [
             .. context
                 .Organisations.PostsOf(person, context.Today)
-                .Select(post => OrganisationQueries.Post(post, context)),
+                .Select(post => OrganisationQueries.PostViewOf(post, context)),
         ];
 
     private static string PrecisionOf(KnownPart part) => part.ToString().ToLowerInvariant();

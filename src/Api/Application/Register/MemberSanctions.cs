@@ -48,7 +48,7 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
             from sanction in sanctions
             let replacement = sanctions.FirstOrDefault(later => later.Replaces == sanction.Record.Id)?.Record
             where IsShown(sanction.Record, replacement, visibility, context.Today)
-            select View(sanction.Record, replacement, context);
+            select ViewOf(sanction.Record, replacement, context);
         return page with { Sanctions = [.. shown.Reverse()] };
     }
 
@@ -63,14 +63,14 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
             ? visibility.MayRead(sanction, today)
             : visibility == SanctionVisibility.All && Sanctions.GradeOf(replacement) != Sanctions.GradeOf(sanction);
 
-    private static SanctionView View(RegisterRecord sanction, RegisterRecord? replacement, ViewContext context)
+    private static SanctionView ViewOf(RegisterRecord sanction, RegisterRecord? replacement, ViewContext context)
     {
-        Value At(string value) => Value.GetValue(sanction.Data, value);
+        Value FieldValue(string field) => Value.GetValue(sanction.Data, field);
         var place =
-            At("at").Whole is { } at && context.Organisations.Find(new OrganisationId(at)) is { } organisation
+            FieldValue("at").Whole is { } at && context.Organisations.Find(new OrganisationId(at)) is { } organisation
                 ? context.OrganisationName(organisation.Id)
                 : null;
-        var body = At("body").Print() is { Length: > 0 } id
+        var body = FieldValue("body").Print() is { Length: > 0 } id
             ? context.Organisations.Bodies.LabelOf(id).In(context.Language)
             : null;
         var (state, stateLabel) = replacement switch
@@ -94,8 +94,8 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
             grade,
             context.Say(Sanctions.NameOf(grade)),
             string.Join(", ", new[] { body, place }.OfType<string>()) is { Length: > 0 } by ? by : null,
-            At("decisionNo").Print() is { Length: > 0 } number ? number : null,
-            At("signedOn").Day,
+            FieldValue("decisionNo").Print() is { Length: > 0 } number ? number : null,
+            FieldValue("signedOn").Day,
             sanction.From,
             sanction.To,
             state,

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Register;
 /// <summary>Previews how many members, cases and tasks move with an organisation.</summary>
 [Singleton]
 public sealed class MovePreview(
-    MemberStore register,
+    MemberStore memberStore,
     OpenCaseStore openCases,
     CaseDryRun dryRuns,
     ReferenceDataCache referenceData,
@@ -27,7 +27,7 @@ public sealed class MovePreview(
     {
         var current = referenceData.Current;
         var path = current.Directory.PathAt(moved, clock.Today);
-        var members = await register.CountAsync(moved);
+        var members = await memberStore.CountAsync(moved);
         var cases = await openCases.WithinAsync(path);
         if (members + cases.Count == 0)
             return [];

@@ -53,20 +53,20 @@ public sealed class MyCellQueries(
             definition is { SubjectKind: Subject.Member, Situations.IsEmpty: false }
         );
         var aboutMembers = await CasesOfPastYearAsync(cell, reportable.Select(definition => definition.Id), context);
-        var open = aboutMembers
+        var openCasesByPerson = aboutMembers
             .Where(state => !state.IsClosed)
             .ToLookup(state => state.Subject.Person, state => views.Definition(state).Name);
 
         var roll = await members.RollAsync(cell, viewer.Today);
         await reads.RecordAsync(viewer, roll.Select(member => member.Person.Value));
         var names = await namesakes.AmongAsync(roll.Select(member => (member.Person, member.Name)), viewer, language);
-        var rows = roll.Select(member => Row(member, held, open[member.Person], context))
+        var rows = roll.Select(member => RowOf(member, held, openCasesByPerson[member.Person], context))
             .OrderByDescending(member => member.Missed)
             .ThenBy(member => NameOrder.GetKey(member.Name), StringComparer.Ordinal)
             .Select(member => member with { Name = names.GetName(member.Id, member.Name) });
         return new MyCellView(context.OrganisationWithParents(cell), coming, held, [.. rows])
         {
-            ExpectsMeeting = coming is not null || context.InUse.Feeds(FigureFeed.RegularMeetings, cell, context.Today),
+            ExpectsMeeting = coming is not null || context.InUse.IsFeedInUseWithin(FigureFeed.RegularMeetings, cell, context.Today),
             UsualNextDay = coming?.On >= viewer.Today ? null : UsualNextDay(meetings, viewer.Today),
         };
     }
@@ -131,12 +131,12 @@ public sealed class MyCellQueries(
         )
             return null;
         var invitation = MeetingDays.InvitationOf(meeting, step);
-        var announced = MeetingDays.Announced(meeting, definition);
+        var announced = MeetingDays.AnnouncedDay(meeting, definition);
         var day = announced ?? meeting.Occasion?.Planned;
         if (day is null)
             return null;
         return new ComingMeeting(
-            StartQueries.OwnForm(meeting, viewer) ?? $"/cases/{meeting.Id}",
+            StartQueries.AssignedFormAddress(meeting, viewer) ?? $"/cases/{meeting.Id}",
             day.Value,
             Value.GetValue(invitation, MeetingFields.Time).Print(),
             Value.GetValue(invitation, MeetingFields.Place).Print()
@@ -146,7 +146,7 @@ public sealed class MyCellQueries(
         };
     }
 
-    private static CellMember Row(
+    private static CellMember RowOf(
         RollMember member,
         HeldMeeting[] held,
         IEnumerable<Text> openCases,

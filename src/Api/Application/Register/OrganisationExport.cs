@@ -54,7 +54,7 @@ internal sealed class OrganisationExport(
         var today = viewer.Today;
         OrganisationId[] listed =
         [
-            .. organisations.Listed(viewer, filter.Number("parent"), filter[ListFilter.SearchParameter]),
+            .. organisations.ListIds(viewer, filter.Number("parent"), filter[ListFilter.SearchParameter]),
         ];
         var counts = await members.CountsAsync(listed, cancel);
         foreach (var id in listed)

@@ -27,7 +27,7 @@ public sealed class OrganisationQueries(
     {
         var directory = referenceData.Current.Directory;
         return directory.Find(id) is not null && viewer.Sees(directory.PathAt(id, viewer.Today))
-            ? View(id, views.Context(viewer, language))
+            ? ViewOf(id, views.Context(viewer, language))
             : null;
     }
 
@@ -85,7 +85,7 @@ public sealed class OrganisationQueries(
         [.. referenceData.Current.Directory.Body(id, Bodies.CellCommittee, today)];
 
     /// <summary>Returns the day since which the elected committee has been leading without ratification; null if none is pending.</summary>
-    public Task<DateOnly?> UnratifiedSinceAsync(OrganisationId id) => members.UnratifiedAsync(id);
+    public Task<DateOnly?> UnratifiedSinceAsync(OrganisationId id) => members.UnratifiedCongressDayAsync(id);
 
     /// <summary>How many seats of a cell's committee are empty today. The organisation's pages never show why somebody left a seat.</summary>
     public async Task<int> VacantSeatsAsync(OrganisationId id, int filledSeats) =>
@@ -103,7 +103,7 @@ public sealed class OrganisationQueries(
         var changes = (await users.ActsAsync(id, [])).Where(RegisterWords.IsAboutRegister);
         return
         [
-            .. changes.Select(row => new RegisterEntryView(row.At.Day, RegisterWords.Cause(row, context), row.Detail)),
+            .. changes.Select(row => new RegisterEntryView(row.At.Day, RegisterWords.DescribeCause(row, context), row.Detail)),
         ];
     }
 
@@ -125,18 +125,18 @@ public sealed class OrganisationQueries(
     {
         var context = views.Context(viewer, language);
         var (page, next) = PageAfter(
-            Listed(viewer, parent, query),
+            ListIds(viewer, parent, query),
             cursor,
             PageSize,
             context.Organisations,
             viewer.Today
         );
         var counts = await members.CountsAsync(page);
-        return new([.. page.Select(id => View(id, context) with { Members = counts[id].Total })], next);
+        return new([.. page.Select(id => ViewOf(id, context) with { Members = counts[id].Total })], next);
     }
 
     /// <summary>Returns the ids of all organisations that <see cref="ListAsync"/> lists, without paging.</summary>
-    internal IEnumerable<OrganisationId> Listed(Viewer viewer, int? parent, string? query)
+    internal IEnumerable<OrganisationId> ListIds(Viewer viewer, int? parent, string? query)
     {
         var directory = referenceData.Current.Directory;
         var words = string.IsNullOrWhiteSpace(query)
@@ -190,14 +190,14 @@ public sealed class OrganisationQueries(
     public Roles Roles => referenceData.Current.Directory.Roles;
 
     /// <summary>The posts that people hold at an organisation today.</summary>
-    internal static PostView[] Posts(OrganisationId id, ViewContext context) =>
+    internal static PostView[] PostViewsAt(OrganisationId id, ViewContext context) =>
         [
             .. context
                 .Organisations.Roles.All.SelectMany(role => context.Organisations.PostAt(id, role, context.Today))
-                .Select(post => Post(post, context)),
+                .Select(post => PostViewOf(post, context)),
         ];
 
-    internal static PostView Post(Position post, ViewContext context) =>
+    internal static PostView PostViewOf(Position post, ViewContext context) =>
         new(
             post.Role,
             context.Role(post.Role, post.Organisation),
@@ -209,7 +209,7 @@ public sealed class OrganisationQueries(
             context.Organisations.IsAbsent(post.Person, context.Today)
         );
 
-    private static OrganisationView View(OrganisationId id, ViewContext context)
+    private static OrganisationView ViewOf(OrganisationId id, ViewContext context)
     {
         var directory = context.Organisations;
         var organisation = directory.Get(id);
@@ -222,12 +222,12 @@ public sealed class OrganisationQueries(
             OrganisationTypes.LabelOf(type).In(context.Language),
             directory.ParentAt(id, context.Today)?.Value,
             organisation.Area,
-            [.. organisation.MarksAt(context.Today)],
+            [.. organisation.FlagsAt(context.Today)],
             null,
             directory.ChildrenAt(id, context.Today).Count(),
             [.. directory.AncestorsAt(id, context.Today).Select(context.Organisation)],
             context.OrganisationWithParents(id),
-            Posts(id, context),
+            PostViewsAt(id, context),
             organisation.Kind,
             organisation.Kind is { } kind ? OrganisationKinds.LabelOf(kind).In(context.Language) : null,
             organisation.Place,

@@ -110,7 +110,7 @@ public sealed class ProposalCommands(
             var mustAnswer =
                 proposal.State == "open"
                 && RegisterRights
-                    .AnswersFor(proposal.Cell, proposal.Person, context.Organisations, context.Today)
+                    .FindProposalRecipients(proposal.Cell, proposal.Person, context.Organisations, context.Today)
                     .Contains(viewer.Person);
             if (!mustAnswer && proposal.By != viewer.Person)
                 continue;

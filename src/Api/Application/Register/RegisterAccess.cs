@@ -24,11 +24,11 @@ internal static class RegisterAccess
         var mayGain =
             after is not null
             && (guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role)));
-        Position[] posts = mayGain ? [.. guard.Posts.Gained(before, after!, guard.Today)] : [];
-        Text[] moves = mayGain ? [.. Moves(before, after!)] : [];
+        Position[] posts = mayGain ? [.. guard.Posts.FindGainedPosts(before, after!, guard.Today)] : [];
+        Text[] moves = mayGain ? [.. DescribeMoves(before, after!)] : [];
         // this decides who approves for the whole installation, so nobody changes it alone
         if (after is not null && after.OfficeAt(guard.Today) is var office && office != before.OfficeAt(guard.Today))
-            moves = [.. moves, HighestOffice(after.LabelOf(office))];
+            moves = [.. moves, DescribeHighestOffice(after.LabelOf(office))];
         if (posts.Length + moves.Length + addresses.Length == 0)
             return null;
 
@@ -62,18 +62,18 @@ internal static class RegisterAccess
         AccessGuard guard
     )
     {
-        var ofCells = VoteBaseChange.ListForMember(
+        var cellChanges = VoteBaseChange.ListForMember(
             facts.History,
             decision.Added,
             facts.Directory,
             facts.Now,
             firstLists
         );
-        var ofSeats = VoteBaseChange.ListForSeats(decision.Seats, facts.Directory);
+        var seatChanges = VoteBaseChange.ListForSeats(decision.Seats, facts.Directory);
         var title = TitleOf(act, new(record.Name));
         // an approver must not approve a change of their own record; other members are not notified
-        var isApprover = facts.Directory.PostsOf(act.Person, guard.Today).Any(post => GuardedPosts.Approves(post.Role));
-        return new(title, VoteBaseChange.Earliest([.. ofCells, .. ofSeats]))
+        var isApprover = facts.Directory.PostsOf(act.Person, guard.Today).Any(post => GuardedPosts.CanApprove(post.Role));
+        return new(title, VoteBaseChange.Earliest([.. cellChanges, .. seatChanges]))
         {
             Lines =
             [
@@ -126,7 +126,7 @@ internal static class RegisterAccess
     }
 
     /// <summary>The restricted cases of an organisation go to other people when its place in the tree changes.</summary>
-    private static IEnumerable<Text> Moves(OrganisationDirectory before, OrganisationDirectory after)
+    private static IEnumerable<Text> DescribeMoves(OrganisationDirectory before, OrganisationDirectory after)
     {
         foreach (var updated in after.All)
         {
@@ -151,7 +151,7 @@ internal static class RegisterAccess
         }
     }
 
-    private static Text HighestOffice(Text name) =>
+    private static Text DescribeHighestOffice(Text name) =>
         new(
             $"{name.Vi} là cấp cao nhất dùng hệ thống, và duyệt các đề nghị chung",
             $"{name.En} becomes the highest office in the system, and approves the requests that concern everybody"

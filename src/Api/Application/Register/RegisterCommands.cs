@@ -44,14 +44,14 @@ public sealed record RegisterActResult(
 /// </summary>
 [Singleton]
 public sealed class RegisterCommands(
-    MovePreview moves,
+    MovePreview movePreview,
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock,
     Rerouting rerouting,
     SubCaseUpdates subCases,
     CaseRunner runner,
-    TwoPersonRule rule
+    TwoPersonRule twoPersonRule
 )
 {
     /// <summary>Returns the refusal, or what would change and who would be affected. Changes nothing.</summary>
@@ -67,7 +67,7 @@ public sealed class RegisterCommands(
             return result;
         return result with
         {
-            Touches = [.. await moves.DescribeAsync(((OrganisationAct)act).Organisation, after), .. result.Touches],
+            Touches = [.. await movePreview.DescribeAsync(((OrganisationAct)act).Organisation, after), .. result.Touches],
         };
     }
 
@@ -87,14 +87,14 @@ public sealed class RegisterCommands(
                 await referenceData.RefreshAsync();
             await rerouting.RerouteSoonAsync();
         }
-        if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
-            await subCases.NotifyAsync(by, before, now);
+        if (result is { Refusal: null, Repeated: false, Changed: var (before, after) })
+            await subCases.NotifyAsync(by, before, after);
         return result;
     }
 
     private async Task<RegisterActResult> RunAsync(RegisterAct act, Request request)
     {
-        var result = await rule.GuardAsync(ActingUser.From(request.By), guard =>
+        var result = await twoPersonRule.GuardAsync(ActingUser.From(request.By), guard =>
             database.RunAsync(transaction => DecideAsync(act, request, transaction, guard), alone: true)
         );
         if (result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
@@ -110,14 +110,14 @@ public sealed class RegisterCommands(
     )
     {
         await guard.BeginAsync(transaction);
-        var number = await AuditLog.LockAsync(transaction);
+        var auditEntry = await AuditLog.LockAsync(transaction);
         var version = 0L;
-        RegisterActResult? answered = null;
-        List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
+        RegisterActResult? earlierResult = null;
+        List<Query> queries = [ReferenceDataCache.BuildVersionQuery(read => version = read)];
         if (request.Idempotency is { } idempotency)
             queries.Add(
-                AuditLog.ReadingEarlierRequest(idempotency, (hash, person, organisation) =>
-                    answered =
+                AuditLog.BuildEarlierRequestQuery(idempotency, (hash, person, organisation) =>
+                    earlierResult =
                         hash == idempotency.BodyHash
                             ? new(null, new(""), [], person, organisation, Repeated: true)
                             : RegisterActResult.Refused(Idempotency.KeyReused)
@@ -125,13 +125,13 @@ public sealed class RegisterCommands(
             );
         if (request.Proposal is { } proposalId)
             queries.Add(
-                ProposalStore.ReadingAnswer(proposalId, () =>
-                    answered = RegisterActResult.Refused(ProposalCommands.AlreadyAnswered)
+                ProposalStore.BuildHasAnswerQuery(proposalId, () =>
+                    earlierResult = RegisterActResult.Refused(ProposalCommands.AlreadyAnswered)
                 )
             );
         await transaction.ReadAsync([.. queries]);
-        if (answered is not null)
-            return answered;
+        if (earlierResult is not null)
+            return earlierResult;
         var current = await referenceData.GetAsync(version, transaction.ReadAsync);
         var context = new Context(
             request,
@@ -140,7 +140,7 @@ public sealed class RegisterCommands(
             current.Directory,
             new MemberRules(current.Rules, current.Province, clock.Today),
             clock.Now,
-            RegisterRows.CauseOf(number)
+            RegisterRows.CauseOf(auditEntry)
         );
         return act switch
         {
@@ -155,17 +155,17 @@ public sealed class RegisterCommands(
     private async Task<RegisterActResult> AddMemberAsync(AddMember act, Context context)
     {
         var now = context.Now;
-        var record = act.Record with { Name = MemberActs.Tidy(act.Record.Name) };
+        var record = act.Record with { Name = MemberActs.NormalizeName(act.Record.Name) };
         if (!act.Another && record.Born is { } born)
         {
-            var matches = await RegisterEditStore.FindSameAsync(context.Transaction, record.Name, born);
+            var matches = await RegisterEditStore.FindByNameAndBirthAsync(context.Transaction, record.Name, born);
             var duplicate = matches.Find(match =>
                 MemberStates.IsMember(match.State) || MemberStates.HasEnded(match.State)
             );
             if (duplicate.Id != default)
             {
                 var history = await HistoryAsync(context.Transaction, duplicate.Id, now);
-                return RegisterActResult.Refused(MemberActs.There(history[^1].Record, context.Directory), duplicate.Id);
+                return RegisterActResult.Refused(MemberActs.AlreadyListed(history[^1].Record, context.Directory), duplicate.Id);
             }
             if (matches.Count > 0)
                 record = record with { Id = matches[0].Id };
@@ -177,11 +177,11 @@ public sealed class RegisterCommands(
     {
         var (request, transaction, _, directory, rules, now, cause) = context;
         var history = act.Person == default ? [] : await HistoryAsync(transaction, act.Person, now);
-        var open = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(transaction, act.Person);
+        var openCase = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(transaction, act.Person);
         var sameAs = act is RemoveMember { SameAs: { } other }
             ? MemberHistory.AsOf(await HistoryAsync(transaction, other, now), now.Day, now)
             : null;
-        var facts = new MemberFacts(directory, rules, now.Day, now, history, open, cause) { SameAs = sameAs };
+        var facts = new MemberFacts(directory, rules, now.Day, now, history, openCase, cause) { SameAs = sameAs };
         var record = (act as AddMember)?.Record ?? facts.Record;
         if (record is null)
             return RegisterActResult.Refused(Refusals.NotFound);
@@ -205,7 +205,7 @@ public sealed class RegisterCommands(
             return RegisterActResult.Refused(
                 Refusal.Invalid(MemberNumberRule.Field, MemberNumberRule.Taken.Vi, MemberNumberRule.Taken.En)
             );
-        if (act is RemoveMember { SameAs: null } && await RecordRows.AnyAsync(loader, act.Person))
+        if (act is RemoveMember { SameAs: null } && await RecordRows.HasValidRecordAsync(loader, act.Person))
             return RegisterActResult.Refused(HasRecords);
         Text[] consequences =
         [
@@ -286,10 +286,10 @@ public sealed class RegisterCommands(
             .. RegisterRows.BuildCalls(facts.History, added, directory, now),
             .. decision.Posts.Select(RegisterRows.BuildCalls),
             .. decision.Seats.Select(RegisterRows.BuildCalls),
-            .. facts.SameAs is { } sameAs ? await MergingAsync(loader, person, sameAs.Id, now, cause) : [],
+            .. facts.SameAs is { } sameAs ? await BuildMergeCallsAsync(loader, person, sameAs.Id, now, cause) : [],
             .. Rerouting.CallsFor(directory, after, clock.Today),
             .. request.Proposal is { } proposalId
-                ? [ProposalStore.Accepting(proposalId, request.By.Person, request.By.Name, now)]
+                ? [ProposalStore.BuildAcceptCall(proposalId, request.By.Person, request.By.Name, now)]
                 : Array.Empty<Call>(),
             await AuditCallAsync(
                 act,
@@ -301,7 +301,7 @@ public sealed class RegisterCommands(
     }
 
     private static Task<Call> AuditCallAsync(RegisterAct act, AuditLogEntry entry, Context context) =>
-        AuditLog.AddingAsync(
+        AuditLog.BuildAddCallsAsync(
             context.Transaction,
             context.Now,
             context.Request.By.Person,
@@ -348,7 +348,7 @@ public sealed class RegisterCommands(
         return sentences;
     }
 
-    private static async Task<List<Call>> MergingAsync(
+    private static async Task<List<Call>> BuildMergeCallsAsync(
         FactLoader loader,
         PersonId person,
         PersonId survivor,
@@ -356,8 +356,8 @@ public sealed class RegisterCommands(
         string cause
     ) =>
         [
-            .. await RecordRows.JoiningAsync(loader, person, survivor, now, cause),
-            ReroutingStore.Adding(new(RoutingChangeKind.Joined, null, [person, survivor], new(""))),
+            .. await RecordRows.BuildMergeCallsAsync(loader, person, survivor, now, cause),
+            ReroutingStore.BuildAddCall(new(RoutingChangeKind.Joined, null, [person, survivor], new(""))),
         ];
 
     /// <summary>
@@ -386,7 +386,7 @@ public sealed class RegisterCommands(
         );
         var loader = new FactLoader(transaction.ReadAsync, now);
         if (act.Since is { } past && past < today)
-            members = await RegisterEditStore.MembersSinceAsync(loader, act.Organisation, past, now);
+            members = await RegisterEditStore.CountMembersSinceAsync(loader, act.Organisation, past, now);
         var facts = new OrganisationFacts(directory, today, now, members, others, visibleCases);
         if (act is RestoreOrganisation)
             facts = facts with
@@ -417,16 +417,16 @@ public sealed class RegisterCommands(
             calls.AddRange(RegisterRows.BuildCalls(changed));
             if (directory.Find(changed.Id) is not null)
                 calls.AddRange(
-                    RegisterRows.Moving(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today))
+                    RegisterRows.BuildMovePathCalls(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today))
                 );
         }
         calls.AddRange(decision.Posts.Select(RegisterRows.BuildCalls));
 
         if (decision.PeopleGoTo is not null)
-            calls.AddRange(await RegisterRows.FollowingAsync(loader, organisation.Id, act.Since, after, now, cause));
+            calls.AddRange(await RegisterRows.BuildMoveToSuccessorCallsAsync(loader, organisation.Id, act.Since, after, now, cause));
         if (act is RestoreOrganisation)
             calls.AddRange(
-                await RegisterRows.ReturningAsync(loader, directory.Get(organisation.Id), after, now, cause)
+                await RegisterRows.BuildMoveBackCallsAsync(loader, directory.Get(organisation.Id), after, now, cause)
             );
         calls.AddRange(Rerouting.CallsFor(directory, after, clock.Today));
         var entry = new AuditLogEntry(PersonName: organisation.Name, Organisation: organisation.Id);

@@ -33,9 +33,9 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
     public MemberAct? Member(string act, MemberRecord current, DateOnly today) =>
         act switch
         {
-            "add" => new AddMember(Record(current), ReadDate("from") ?? today, ReadFlag("another") ?? false),
-            "correct" or "propose" => new EditMember(current, Record(current), null, Reason: ReadText("reason")),
-            "change" => new EditMember(current, Record(current), RequireDate("from"), Paper),
+            "add" => new AddMember(ReadMemberRecord(current), ReadDate("from") ?? today, ReadFlag("another") ?? false),
+            "correct" or "propose" => new EditMember(current, ReadMemberRecord(current), null, Reason: ReadText("reason")),
+            "change" => new EditMember(current, ReadMemberRecord(current), RequireDate("from"), Paper),
             "move" => new MoveMember(current.Id, Organisation("to") ?? default, RequireDate("from"), Paper),
             "recognise" => new RecogniseMember(current.Id, ReadDate("from") ?? current.ProbationEnd ?? today, Paper),
             "end" => new EndMember(current.Id, ReadText("state") ?? "", RequireDate("from"), Paper),
@@ -55,13 +55,13 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
         act switch
         {
             "add" => new FoundOrganisation(
-                Profile(current),
+                ReadProfile(current),
                 Organisation("parent") ?? default,
                 ReadDate("from") ?? today,
                 Paper
             ),
-            "correct" => new EditOrganisation(id, current, Profile(current), null, Reason: ReadText("reason")),
-            "change" => new EditOrganisation(id, current, Profile(current), RequireDate("from"), Paper),
+            "correct" => new EditOrganisation(id, current, ReadProfile(current), null, Reason: ReadText("reason")),
+            "change" => new EditOrganisation(id, current, ReadProfile(current), RequireDate("from"), Paper),
             "move" => new MoveOrganisation(id, Organisation("parent") ?? default, RequireDate("from"), Paper),
             "restore" => new RestoreOrganisation(id, ReadText("reason")),
             "end" => new EndOrganisation(
@@ -85,7 +85,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
             var (number, date) => new(number ?? "", date),
         };
 
-    private MemberRecord Record(MemberRecord current)
+    private MemberRecord ReadMemberRecord(MemberRecord current)
     {
         var born = ReadPartialDate("birthDate", current.Born);
         var joined = ReadPartialDate("joinDate", current.Joined);
@@ -126,17 +126,17 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
         var title = ReadText(NewTitle);
         var newValue = ReadText(NewValue);
         if (newValue is not null)
-            Set(NewTitle, MemberDetails.OwnPrefix + title, newValue);
+            Set(NewTitle, MemberDetails.CustomPrefix + title, newValue);
         else if (title is not null)
             errors[NewValue] = [new("Đề nghị nhập nội dung của cột mới.", "Enter a value for the new column.")];
         return details;
 
         void Set(string field, string id, string value)
         {
-            if (MemberDetails.IsOwn(id))
-                id = MemberDetails.OwnPrefix + MemberActs.Tidy(MemberDetails.LabelOf(id).Vi);
+            if (MemberDetails.IsCustom(id))
+                id = MemberDetails.CustomPrefix + MemberActs.NormalizeName(MemberDetails.LabelOf(id).Vi);
             var isAdded = current[id] is null && !string.IsNullOrWhiteSpace(value);
-            if (isAdded && MemberDetails.IsOwn(id) && FaultOfTitle(MemberDetails.LabelOf(id).Vi) is { } fault)
+            if (isAdded && MemberDetails.IsCustom(id) && ValidateColumnTitle(MemberDetails.LabelOf(id).Vi) is { } fault)
                 errors[field] = [fault];
             else
                 details = details.With(id, value.Normalize());
@@ -146,7 +146,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
     /// <summary>
     /// The title must be new: otherwise an export would have two columns that an import reads as the same field.
     /// </summary>
-    private static Text? FaultOfTitle(string title)
+    private static Text? ValidateColumnTitle(string title)
     {
         if (title.Length == 0)
             return new("Đề nghị nhập tên cột.", "Enter the column’s title.");
@@ -161,7 +161,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
             : null;
     }
 
-    private OrganisationProfile Profile(OrganisationProfile current) =>
+    private OrganisationProfile ReadProfile(OrganisationProfile current) =>
         current with
         {
             Name = valueOf("name") ?? current.Name,
@@ -170,7 +170,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
             Type = ReadText("type") ?? current.Type,
             Kind = ReadText("kind", current.Kind),
             Area = ReadText("area", current.Area),
-            Flags = Flags(current.Flags),
+            Flags = ReadOrganisationFlags(current.Flags),
             Place = ReadText("place", current.Place),
             Symbol = ReadText("symbol", current.Symbol),
             Board = ReadText("board", current.Board),
@@ -188,17 +188,17 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
     }
 
     /// <summary>Reads the flags either from one list or from a checkbox for each.</summary>
-    private string Flags(string current) =>
+    private string ReadOrganisationFlags(string current) =>
         valueOf("flags") is { } all
-            ? OrganisationProfile.Joined(OrganisationProfile.Split(all))
-            : OrganisationProfile.Joined(
+            ? OrganisationProfile.JoinFlags(OrganisationProfile.SplitFlags(all))
+            : OrganisationProfile.JoinFlags(
                 OrganisationFlags
-                    .All.Union(OrganisationProfile.Split(current))
-                    .Where(flag => ReadFlag(FlagField + flag) ?? OrganisationProfile.Split(current).Contains(flag))
+                    .All.Union(OrganisationProfile.SplitFlags(current))
+                    .Where(flag => ReadFlag(FlagFieldPrefix + flag) ?? OrganisationProfile.SplitFlags(current).Contains(flag))
             );
 
     /// <summary>The prefix of the name of a flag's checkbox.</summary>
-    public const string FlagField = "flag-";
+    public const string FlagFieldPrefix = "flag-";
 
     private string? ReadText(string field, string? fallback = null)
     {

@@ -14,7 +14,7 @@ internal static class RegisterWords
     public static bool IsAboutRegister(AuditLogRow row) => AuditActs.Find(row.Act).ChangesRegister;
 
     /// <summary>The sentence for the history of the member or organisation.</summary>
-    public static string Cause(AuditLogRow row, ViewContext context)
+    public static string DescribeCause(AuditLogRow row, ViewContext context)
     {
         var summary =
             $"{context.Say(AuditActs.Find(row.Act).Title)} {context.Say("ngày", "on")} {row.At.Day.Print()}, {row.ByName}";

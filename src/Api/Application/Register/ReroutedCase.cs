@@ -5,12 +5,12 @@ namespace Procedures.Api.Application.Register;
 /// <summary>The command that a change of the register sends to a case. Its key is enough to send it again after a failure.</summary>
 internal sealed record ReroutedCase(CaseId Case, Command Command)
 {
-    private const string LateReason = "Phân công lại theo một thay đổi trước đó.";
+    private const string RetryReason = "Phân công lại theo một thay đổi trước đó.";
 
     /// <summary>
     /// Acts as an administrator, because the user's permission was checked when the register was changed.
     /// </summary>
-    public static readonly Actor Register = Actor.Clock with { Administrator = true };
+    public static readonly Actor RegisterActor = Actor.Clock with { Administrator = true };
 
     public string Key =>
         Command switch
@@ -27,10 +27,10 @@ internal sealed record ReroutedCase(CaseId Case, Command Command)
         var parts = key.Split(' ');
         Command command = parts[1] switch
         {
-            "life" => new FollowLife { By = Register },
-            "details" => new FollowDetails { By = Register },
-            "joined" => new JoinSubject(new(int.Parse(parts[2], CultureInfo.InvariantCulture))) { By = Register },
-            var other => new RerouteWork(LateReason) { By = Actor.Clock, Moved = other == "moved" },
+            "life" => new FollowLife { By = RegisterActor },
+            "details" => new FollowDetails { By = RegisterActor },
+            "joined" => new JoinSubject(new(int.Parse(parts[2], CultureInfo.InvariantCulture))) { By = RegisterActor },
+            var other => new RerouteWork(RetryReason) { By = Actor.Clock, Moved = other == "moved" },
         };
         return new(new(Guid.Parse(parts[0])), command);
     }

@@ -28,7 +28,7 @@ public sealed class Rerouting(
     ILogger<Rerouting> log
 ) : IWorkRouter, IDisposable
 {
-    internal const string Schedule = "rerouting";
+    internal const string ScheduleName = "rerouting";
     internal const int BatchSize = 500;
     private const int MaxParallelism = 4;
 
@@ -45,11 +45,11 @@ public sealed class Rerouting(
         if (after is null)
             return [];
         var changes = RoutingChange.Between(before, today, after, today);
-        return [ReferenceDataCache.Invalidating(), .. changes.Select(ReroutingStore.Adding)];
+        return [ReferenceDataCache.BuildInvalidateCall(), .. changes.Select(ReroutingStore.BuildAddCall)];
     }
 
     /// <summary>When the next daily run is due; null before the first run, which is due at once.</summary>
-    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
+    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(ScheduleName, cancel);
 
     /// <summary>Records the day's changes if the daily run is due. Then re-routes work for all recorded changes.</summary>
     /// <returns>how many cases got an entry</returns>
@@ -60,27 +60,27 @@ public sealed class Rerouting(
         {
             // Update the stored paths of the organisations first, before anything reads them.
             await paths.RewriteAsync(now.Day, cancel);
-            var today = Instant.StartOf(now.Day) + DailyRunTime;
-            var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + DailyRunTime;
+            var todaysRun = Instant.StartOf(now.Day) + DailyRunTime;
+            var nextRun = now < todaysRun ? todaysRun : Instant.StartOf(now.Day.AddDays(1)) + DailyRunTime;
             if (due is { } lastDue)
             {
                 var directory = (await referenceData.RefreshAsync(cancel)).Directory;
                 // Hosts may have been down for days. So compare today with the day before the due run, when work was last routed.
                 await pending.AddDayAsync(
-                    Schedule,
+                    ScheduleName,
                     lastDue,
-                    next,
+                    nextRun,
                     RoutingChange.Between(directory, lastDue.Day.AddDays(-1), directory, now.Day),
                     cancel
                 );
             }
             else
             {
-                await schedules.AddAsync(Schedule, next, cancel);
+                await schedules.AddAsync(ScheduleName, nextRun, cancel);
             }
         }
         var rerouted = await ReroutePendingAsync(cancel);
-        var failedBefore = await quarantine.DueAsync(WorkKind.Rerouting, cancel);
+        var failedBefore = await quarantine.KeysDueForRetryAsync(WorkKind.Rerouting, cancel);
         return rerouted + await SendOneByOneAsync(failedBefore.Select(ReroutedCase.From), cancel);
     }
 
@@ -119,7 +119,7 @@ public sealed class Rerouting(
                 foreach (var change in changes.Where(change => CommandOf(change.Change) is not null))
                     rerouted += await NotifyCasesAsync(change.Change, directory, cancel);
                 foreach (var change in changes.Where(change => CommandOf(change.Change) is null))
-                foreach (var id in await pending.CasesAsync(change.Change, directory, clock.Today, cancel))
+                foreach (var id in await pending.FindAffectedCasesAsync(change.Change, directory, clock.Today, cancel))
                 {
                     if (change.Change.Kind == RoutingChangeKind.Member)
                         moved.Add(id);
@@ -148,9 +148,9 @@ public sealed class Rerouting(
     private static Command? CommandOf(RoutingChange change) =>
         change.Kind switch
         {
-            RoutingChangeKind.Life => new FollowLife { By = ReroutedCase.Register },
-            RoutingChangeKind.Details => new FollowDetails { By = ReroutedCase.Register },
-            RoutingChangeKind.Joined => new JoinSubject(change.People[1]) { By = ReroutedCase.Register },
+            RoutingChangeKind.Life => new FollowLife { By = ReroutedCase.RegisterActor },
+            RoutingChangeKind.Details => new FollowDetails { By = ReroutedCase.RegisterActor },
+            RoutingChangeKind.Joined => new JoinSubject(change.People[1]) { By = ReroutedCase.RegisterActor },
             _ => null,
         };
 
@@ -161,7 +161,7 @@ public sealed class Rerouting(
     )
     {
         var command = CommandOf(change)!;
-        var cases = await pending.CasesAsync(change, directory, clock.Today, cancel);
+        var cases = await pending.FindAffectedCasesAsync(change, directory, clock.Today, cancel);
         return await SendOneByOneAsync(cases.Select(id => new ReroutedCase(id, command)), cancel);
     }
 
@@ -183,12 +183,12 @@ public sealed class Rerouting(
     private async Task<int> SendInBatchesAsync(IEnumerable<ReroutedCase> commands, CancellationToken cancel)
     {
         var written = 0;
-        var sending = new Batches<ReroutedCase>(WorkKind.Rerouting, sent => sent.Key, SendAsync)
+        var batches = new Batches<ReroutedCase>(WorkKind.Rerouting, sent => sent.Key, SendAsync)
         {
             Size = BatchSize,
             Parallelism = MaxParallelism,
         };
-        await quarantine.RunAsync(sending, commands, cancel);
+        await quarantine.RunAsync(batches, commands, cancel);
         return written;
 
         async Task SendAsync(ReroutedCase[] batch)
@@ -201,9 +201,9 @@ public sealed class Rerouting(
         }
     }
 
-    private int CountWritten(ReroutedCase[] block, IReadOnlyList<RunResult> results)
+    private int CountWritten(ReroutedCase[] batch, IReadOnlyList<RunResult> results)
     {
-        foreach (var (result, sent) in results.Zip(block))
+        foreach (var (result, sent) in results.Zip(batch))
             if (result is RunResult.Refused refused && refused.Refusal != Refusal.CaseClosed)
                 log.LogWarning("The tasks in case {Case} were not rerouted: {Reason}", sent.Case, refused.Refusal.Code);
         return results.Count(result => result is RunResult.Done { Wrote: true });

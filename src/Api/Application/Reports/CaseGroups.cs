@@ -26,16 +26,16 @@ internal static class CaseGroups
         var tally = new Tally(ColumnsOf(selection));
         foreach (var @case in selection.Cases)
             tally.Add(@case);
-        return tally.View(key: null, selection.Context.Say("Tổng", "Total"), selection.Query);
+        return tally.ToView(key: null, selection.Context.Say("Tổng", "Total"), selection.Query);
     }
 
     private static IEnumerable<CaseGroupView> ByUnit(ReportSelection selection)
     {
-        foreach (var (group, tally) in Count(selection, @case => selection.GroupOf(@case.Organisation)))
+        foreach (var (group, tally) in TallyBy(selection, @case => selection.GroupOf(@case.Organisation)))
         {
             var narrowed = selection.Narrowed(group);
             var hasUnits = selection.Context.Organisations.ChildrenAt(group.Unit, selection.Context.Today).Any();
-            yield return tally.View(group.Unit.ToString(), selection.NameOf(group), narrowed) with
+            yield return tally.ToView(group.Unit.ToString(), selection.NameOf(group), narrowed) with
             {
                 AddressWithin = hasUnits && !group.IsExact ? narrowed.Address : null,
             };
@@ -44,16 +44,16 @@ internal static class CaseGroups
 
     private static IEnumerable<CaseGroupView> ByChoice(ReportSelection selection, ReportColumn column)
     {
-        foreach (var (option, tally) in Count(selection, @case => column.Read(@case).Text ?? ""))
+        foreach (var (option, tally) in TallyBy(selection, @case => column.Read(@case).Text ?? ""))
         {
             var isEmpty = option.Length == 0;
             var name = isEmpty ? selection.Context.Say(column.EmptyName) : column.NameOf(option);
             var filter = new ReportFilter(column.Id, isEmpty ? ReportFilter.Empty : ReportFilter.Is, option);
-            yield return tally.View(isEmpty ? null : option, name, selection.Query.With(filter));
+            yield return tally.ToView(isEmpty ? null : option, name, selection.Query.With(filter));
         }
     }
 
-    private static Dictionary<TKey, Tally> Count<TKey>(ReportSelection selection, Func<ReportedCase, TKey> keyOf)
+    private static Dictionary<TKey, Tally> TallyBy<TKey>(ReportSelection selection, Func<ReportedCase, TKey> keyOf)
         where TKey : notnull
     {
         var columns = ColumnsOf(selection);
@@ -83,7 +83,7 @@ internal static class CaseGroups
                     sums[i] = (sums[i] ?? 0) + number;
         }
 
-        public CaseGroupView View(string? key, string name, ReportQuery query)
+        public CaseGroupView ToView(string? key, string name, ReportQuery query)
         {
             var byColumn = columns.Zip(sums, (column, sum) => KeyValuePair.Create(column.Id, sum));
             return new(
@@ -92,7 +92,7 @@ internal static class CaseGroups
                 cases,
                 new OrderedDictionary<string, decimal?>(byColumn),
                 days.Median,
-                query.Listing().Address
+                query.AsCaseList().Address
             );
         }
     }

@@ -61,7 +61,7 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
 {
     public const int PageSize = 50;
 
-    public static readonly ImmutableArray<string> InEveryList =
+    public static readonly ImmutableArray<string> StandardListColumns =
     [
         ReportColumns.Unit,
         ReportColumns.Opened,
@@ -76,7 +76,7 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
     )
     {
         var start = Cursor.ReadNumber(cursor) ?? 0;
-        size = Cursor.Size(size);
+        size = Cursor.ClampSize(size);
         var total = CaseGroups.TotalOf(selection);
         if (selection.Query.Group != ReportQuery.None)
             return new(CaseGroups.ColumnsOf(selection), CaseGroups.Build(selection), total, Rows: [], Next: null);
@@ -91,7 +91,7 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
     internal static ReportColumn[] ColumnsOf(ReportSelection selection)
     {
         var filtered = selection.Query.Filters.Select(filter => filter.Column).Where(id => id != ReportColumns.Month);
-        var ids = InEveryList.Union(selection.Chosen.Select(column => column.Id)).Union(filtered);
+        var ids = StandardListColumns.Union(selection.Chosen.Select(column => column.Id)).Union(filtered);
         return [.. ids.Select(id => selection.Find(id)!)];
     }
 
@@ -121,10 +121,10 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
                 summaries[@case.Id].Number,
                 context.CaseName(summaries[@case.Id]),
                 columns.ToDictionary(column => column.Id, column => JsonOf(column.Read(@case), column.Type)),
-                columns.ToDictionary(column => column.Id, column => WordsOf(column.Read(@case), column))
+                columns.ToDictionary(column => column.Id, column => DisplayTextOf(column.Read(@case), column))
             );
 
-        string WordsOf(ReportCell cell, ReportColumn column) =>
+        string DisplayTextOf(ReportCell cell, ReportColumn column) =>
             column.Type == ReportType.Member && MemberOf(cell) is { } member
                 ? names.GetValueOrDefault(member, "")
                 : column.Print(cell, context.Language);

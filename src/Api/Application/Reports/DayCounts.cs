@@ -13,10 +13,10 @@ internal sealed class DayCounts
 
     public decimal? Mean => Count == 0 ? null : (decimal)Sum / Count;
 
-    public decimal? Median => Count == 0 ? null : (GetValue((Count - 1) / 2) + GetValue(Count / 2)) / 2m;
+    public decimal? Median => Count == 0 ? null : (ValueAt((Count - 1) / 2) + ValueAt(Count / 2)) / 2m;
 
     /// <summary>The 90th percentile.</summary>
-    public int? NineOfTen => Count == 0 ? null : GetValue((int)((Count * 9L + 9) / 10 - 1));
+    public int? NineOfTen => Count == 0 ? null : ValueAt((int)((Count * 9L + 9) / 10 - 1));
 
     /// <param name="days">not negative</param>
     public void Add(int days)
@@ -30,7 +30,7 @@ internal sealed class DayCounts
     }
 
     /// <summary>The value at a position of the sorted values, counted from 0.</summary>
-    private int GetValue(int position)
+    private int ValueAt(int position)
     {
         var days = 0;
         for (var passed = counts[0]; passed <= position; passed += counts[days])

@@ -31,19 +31,19 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
     /// <summary>By <see cref="CaseStatus"/>.</summary>
     private static readonly string[] StatusIds = [.. Enum.GetValues<CaseStatus>().Select(CaseLabels.Id)];
 
-    private readonly Definition[] visible = [.. versions.Select(version => version.ForOutsiders())];
+    private readonly Definition[] publicVersions = [.. versions.Select(version => version.ForOutsiders())];
     private readonly Dictionary<int, string> monthIds = [];
 
     public ReportColumn[] All() => [.. ListForEveryCase(), .. ListForPeople(), .. ListForFields()];
 
     public string StepName(string id) =>
-        visible.Select(version => version.Nodes.GetValueOrDefault(id)).OfType<Node>().FirstOrDefault() is { } step
+        publicVersions.Select(version => version.Nodes.GetValueOrDefault(id)).OfType<Node>().FirstOrDefault() is { } step
             ? context.Say(step.Label)
             : id;
 
     public string OutcomeName(string step, string outcome)
     {
-        var steps = visible.Select(version => version.Nodes.GetValueOrDefault(step)).OfType<HumanStep>();
+        var steps = publicVersions.Select(version => version.Nodes.GetValueOrDefault(step)).OfType<HumanStep>();
         var found = steps.Select(human => human.Outcome(outcome)).OfType<Outcome>().FirstOrDefault();
         return found is null ? "" : context.Say(found.Label);
     }
@@ -140,18 +140,18 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
             from field in ReportField.List(version.Item)
             where !versions.Take(version.Index).Any(later => ReportField.IsHiddenIn(later, field.Path))
             group field by field.Path;
-        var ofAllVersions = fields.Select(same => same.ToArray()).ToArray();
-        var labelCounts = ofAllVersions.CountBy(same => context.Say(same[0].Label)).ToDictionary();
-        return ofAllVersions.Select(same => ColumnOf(same, isAmbiguous: labelCounts[context.Say(same[0].Label)] > 1));
+        var versionsByField = fields.Select(fieldVersions => fieldVersions.ToArray()).ToArray();
+        var labelCounts = versionsByField.CountBy(fieldVersions => context.Say(fieldVersions[0].Label)).ToDictionary();
+        return versionsByField.Select(fieldVersions => ColumnOf(fieldVersions, isAmbiguous: labelCounts[context.Say(fieldVersions[0].Label)] > 1));
     }
 
-    /// <param name="same">the field in each version that has it, the newest first</param>
-    private ReportColumn ColumnOf(ReportField[] same, bool isAmbiguous)
+    /// <param name="fieldVersions">the field in each version that has it, the newest first</param>
+    private ReportColumn ColumnOf(ReportField[] fieldVersions, bool isAmbiguous)
     {
-        var (path, step, field, label, type) = same[0];
+        var (path, step, field, label, type) = fieldVersions[0];
         var stepName = context.Say(step.Label);
         var isYear = field is { Type: FieldType.Number, Min: >= 1000, Max: < 10000 };
-        var options = same.SelectMany(version => OptionsOf(version.Field));
+        var options = fieldVersions.SelectMany(version => OptionsOf(version.Field));
         var sharedPath = string.Intern(path);
         return new(path, isAmbiguous ? $"{context.Say(label)} ({stepName})" : context.Say(label), type)
         {

@@ -80,8 +80,8 @@ internal sealed class ReportExport(ReportSelector selector, CaseTables tables) :
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        foreach (var block in CaseTables.NewestFirst(selection).Chunk(Paged.Size))
-        foreach (var line in await tables.LinesAsync(block, columns, selection.Context, cancel))
+        foreach (var batch in CaseTables.NewestFirst(selection).Chunk(Paged.Size))
+        foreach (var line in await tables.LinesAsync(batch, columns, selection.Context, cancel))
             yield return [line.Number, line.Name, .. columns.Select(column => CellOf(line, column))];
     }
 

@@ -70,7 +70,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
         };
 
     /// <summary>Returns null if the column does not allow the test, or the operand does not fit it.</summary>
-    internal Func<ReportedCase, bool>? Compile(ReportColumn column, string? words)
+    internal Func<ReportedCase, bool>? Compile(ReportColumn column, string? searchText)
     {
         if (!TestsOf(column.Type).Contains(Test))
             return null;
@@ -78,7 +78,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
         if (Test is Filled or Empty)
             return @case => read(@case).IsEmpty == (Test == Empty);
         if (Test == Contains)
-            return words is null ? null : ContainsTest(column, TextFolding.Fold(words));
+            return searchText is null ? null : ContainsTest(column, TextFolding.Fold(searchText));
         if (column.Type is ReportType.Choice or ReportType.Choices)
             return @case => column.Has(@case, Operand) == (Test == Is);
         if (NumberOf(column) is not { } limit)
@@ -94,7 +94,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
     }
 
     /// <summary>"Tuổi dưới 30", "Kết quả: Đã chi".</summary>
-    internal string Describe(ReportColumn column, string? words, Language language)
+    internal string Describe(ReportColumn column, string? searchText, Language language)
     {
         var test = NameOf(Test, column.Type).In(language);
         var operand = column.Print(new ReportCell(NumberOf(column), Operand), language);
@@ -102,7 +102,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
         {
             Empty => $"{column.Label}: {column.EmptyName.In(language).LowerFirst()}",
             Filled => $"{column.Label} {test}",
-            Contains => $"{column.Label} {test} “{words}”",
+            Contains => $"{column.Label} {test} “{searchText}”",
             Is => $"{column.Label}: {operand}",
             _ => $"{column.Label} {test} {operand}",
         };

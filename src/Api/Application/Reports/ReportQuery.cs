@@ -18,7 +18,7 @@ public sealed record ReportQuery(string Procedure)
     public const string None = "none";
 
     /// <summary>The parameter in which a form names the procedure that it was showing.</summary>
-    public const string FormerProcedure = "was";
+    public const string FormerProcedureParameter = "was";
 
     public string View { get; init; } = WaitsView;
 
@@ -80,13 +80,13 @@ public sealed record ReportQuery(string Procedure)
             Period = parameters["period"],
         };
         // the columns and filters of one procedure mean nothing in another
-        if (parameters[FormerProcedure] is { } former && former != query.Procedure)
+        if (parameters[FormerProcedureParameter] is { } former && former != query.Procedure)
             return query;
         return query with
         {
             Version = parameters["version"] is AllVersions ? null : parameters["version"],
-            Filters = [.. ListOf(parameters["filters"]).Select(ReportFilter.Read)],
-            Columns = [.. ListOf(parameters["columns"])],
+            Filters = [.. SplitList(parameters["filters"]).Select(ReportFilter.Read)],
+            Columns = [.. SplitList(parameters["columns"])],
             Group = parameters["group"] ?? ReportColumns.Unit,
             Words = parameters[ListFilter.SearchParameter],
         };
@@ -96,7 +96,7 @@ public sealed record ReportQuery(string Procedure)
         Read(new ListFilter(saved.Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value))));
 
     public string AddressOf(string path, params (string Name, string? Value)[] others) =>
-        Addresses.With(path, [.. InAddress, .. others]);
+        Addresses.WithQuery(path, [.. InAddress, .. others]);
 
     /// <summary>The list of the tasks of one step, unit or month.</summary>
     public string AddressOfTasks(string by, string key) => AddressOf("/statistics/cases", ("by", by), ("key", key));
@@ -117,15 +117,15 @@ public sealed record ReportQuery(string Procedure)
             };
 
     /// <summary>A query has only one text to look for, so this replaces an earlier filter on a text.</summary>
-    public ReportQuery Containing(string column)
+    public ReportQuery WithTextFilter(string column)
     {
         var others = Filters.RemoveAll(filter => filter.Test == ReportFilter.Contains);
         return this with { Filters = others.Add(new(column, ReportFilter.Contains)) };
     }
 
     /// <summary>The list of the cases behind a number.</summary>
-    public ReportQuery Listing(params ReportFilter[] added) => With(added) with { View = CasesView, Group = None };
+    public ReportQuery AsCaseList(params ReportFilter[] added) => With(added) with { View = CasesView, Group = None };
 
-    private static IEnumerable<string> ListOf(string? text) =>
+    private static IEnumerable<string> SplitList(string? text) =>
         (text ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct();
 }

@@ -18,7 +18,7 @@ public static class ReportRefusals
     );
 
     /// <summary>Whether the same request can succeed later.</summary>
-    public static bool IsWait(Refusal refusal) => refusal == StillCounting || refusal.Code == UnreadableCode;
+    public static bool IsTemporary(Refusal refusal) => refusal == StillCounting || refusal.Code == UnreadableCode;
 
     internal static Refusal Unreadable(IReadOnlyList<UnreadableCase> cases)
     {

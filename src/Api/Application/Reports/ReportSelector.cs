@@ -75,7 +75,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
         var names = new ReportColumns(versions, context);
         var columns = names.All();
         var columnsById = columns.ToDictionary(column => column.Id);
-        if (Check(query, columnsById, context.Today) is { } refusal)
+        if (Validate(query, columnsById, context.Today) is { } refusal)
             return refusal;
 
         var tests = query.Filters.Select(filter => filter.Compile(columnsById[filter.Column], query.Words)!);
@@ -86,7 +86,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
         var selection = new ReportSelection
         {
             Query = query,
-            Scope = ScopeWords(query, top, shown, context),
+            Scope = DescribeScope(query, top, shown, context),
             Versions =
             [
                 .. versions.Select(version => new StatisticsVersion(
@@ -141,7 +141,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
         catalogue.IsOff(procedure) ? [] : [.. catalogue.AllOf(procedure).OrderByDescending(version => version.Version)];
 
     /// <summary>A filter that cannot be applied is refused, because a figure without it would be wrong.</summary>
-    private static Refusal? Check(ReportQuery query, Dictionary<string, ReportColumn> columns, DateOnly today)
+    private static Refusal? Validate(ReportQuery query, Dictionary<string, ReportColumn> columns, DateOnly today)
     {
         if (query.Period is not null && PeriodOf(query, today) is null)
             return WrongPeriod;
@@ -214,7 +214,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
         return true;
     }
 
-    private static string ScopeWords(ReportQuery query, OrganisationId? top, Definition shown, ViewContext context)
+    private static string DescribeScope(ReportQuery query, OrganisationId? top, Definition shown, ViewContext context)
     {
         var words = new List<string>();
         if (top is { } unit)
@@ -242,7 +242,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
             var path = tree.PathAt(organisation.Id, day);
             if (path.StartsWith(topPath, StringComparison.Ordinal))
                 groups[organisation.Id] = new(
-                    UnitPaths.Last(UnitPaths.StepBelow(topPath, path)),
+                    UnitPaths.Last(UnitPaths.ChildPathTowards(topPath, path)),
                     IsExact: path == topPath
                 );
         }

@@ -113,9 +113,9 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
     {
         var context = views.Context(viewer, Language.Vietnamese);
         var blank = new SavedView($"{Guid.NewGuid():N}", viewer.Person, Name: "", new Dictionary<string, string>());
-        if (await CheckAsync(request with { Query = request.Query ?? blank.Query }, context, cancel) is { } refusal)
+        if (await ValidateAsync(request with { Query = request.Query ?? blank.Query }, context, cancel) is { } refusal)
             return refusal;
-        var view = Edited(blank, request, context);
+        var view = ApplyEdits(blank, request, context);
         return await store.TryAddAsync(view, MaxViews, context.Now, cancel) ? ViewOf(view, context) : TooMany;
     }
 
@@ -131,9 +131,9 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
             return Refusals.NotFound;
         if (found.Owner == viewer.Person)
         {
-            if (await CheckAsync(request, context, cancel) is { } refusal)
+            if (await ValidateAsync(request, context, cancel) is { } refusal)
                 return refusal;
-            var edited = Edited(found, request, context);
+            var edited = ApplyEdits(found, request, context);
             return await store.TryChangeAsync(edited, cancel) ? ViewOf(edited, context) : Refusals.NotFound;
         }
 
@@ -152,7 +152,7 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
         return null;
     }
 
-    private static SavedView Edited(SavedView before, SaveViewRequest request, ViewContext context)
+    private static SavedView ApplyEdits(SavedView before, SaveViewRequest request, ViewContext context)
     {
         var ownUnit = FigureQueries.UnitOf(context.Viewer, requested: null, context);
         return before with
@@ -164,7 +164,7 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
         };
     }
 
-    private async Task<Refusal?> CheckAsync(SaveViewRequest request, ViewContext context, CancellationToken cancel)
+    private async Task<Refusal?> ValidateAsync(SaveViewRequest request, ViewContext context, CancellationToken cancel)
     {
         if (request.Name.TrimOrNull() is not { } name)
             return NameMissing;
@@ -179,18 +179,18 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
             return QueryTooLong;
         var refusal = (await selector.SelectAsync(context.Viewer, query, context.Language, cancel)).Refusal;
         // a view that must wait for its figures can be saved
-        return refusal is null || ReportRefusals.IsWait(refusal) ? null : refusal;
+        return refusal is null || ReportRefusals.IsTemporary(refusal) ? null : refusal;
     }
 
     /// <summary>An administrator has every shared view, to be able to delete one whose owner has left.</summary>
     private Task<List<SavedView>> ReadAsync(ViewContext context, CancellationToken cancel) =>
         store.ListAsync(
             context.Viewer.Person,
-            sharing => context.Viewer.Administrator || Reaches(sharing, context),
+            sharing => context.Viewer.Administrator || IsSharedWithViewer(sharing, context),
             cancel
         );
 
-    private static bool Reaches(ViewSharing sharing, ViewContext context) =>
+    private static bool IsSharedWithViewer(ViewSharing sharing, ViewContext context) =>
         context.Viewer.Posts.Any(post =>
             post.Role == sharing.Role
             && context.Organisations.IsWithin(post.Organisation, sharing.Within, context.Today)
@@ -199,7 +199,7 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
     private static SavedViewView ViewOf(SavedView view, ViewContext context)
     {
         var isOwn = view.Owner == context.Viewer.Person;
-        var isAddressed = isOwn || Reaches(view.Sharing!, context);
+        var isAddressed = isOwn || IsSharedWithViewer(view.Sharing!, context);
         var places = view.ChosenPlaces ?? (isAddressed ? view.Places : default);
         return new(view.Id, view.Name, view.Query, view.Sharing?.Role, places.OnDashboard, places.InBrief)
         {

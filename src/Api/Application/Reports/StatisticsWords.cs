@@ -7,28 +7,28 @@ public static class StatisticsWords
 {
     public static readonly Text MedianDays = new("Số ngày đến khi xong (trung vị)", "Days to finish (median)");
 
-    public static string Number(decimal number, Language language) => number.ToString("#,0.#", language.NumberFormat());
+    public static string FormatNumber(decimal number, Language language) => number.ToString("#,0.#", language.NumberFormat());
 
     /// <summary>Rounded down, so that 100 % means all. A part above zero shows as at least 1 %.</summary>
-    public static string Share(int part, int whole, Language language)
+    public static string FormatShare(int part, int whole, Language language)
     {
         var percent = Math.Max(part * 100L / Math.Max(whole, 1), Math.Min(part, 1));
         return language.Say($"{percent} %", $"{percent}%");
     }
 
-    public static string Cases(int count, Language language) =>
+    public static string FormatCaseCount(int count, Language language) =>
         language.Say($"{language.Number(count)} hồ sơ", Plural.Format(count, "case"));
 
     public static string GroupName(ReportColumn column, Language language) =>
         column.Id == ReportColumns.Unit ? language.Say("Đơn vị", "Unit") : column.Label;
 
-    public static string Lead(Bottleneck slowest, Language language) =>
+    public static string BottleneckHeadline(Bottleneck slowest, Language language) =>
         language.Say(
             $"Thời gian chờ dồn nhiều nhất ở “{slowest.StepName}”",
             $"Cases wait most at “{slowest.StepName}”"
         );
 
-    public static string Detail(Bottleneck slowest, Language language)
+    public static string BottleneckDetail(Bottleneck slowest, Language language)
     {
         var open = language.Number(slowest.Open);
         var waiting = language.Say(

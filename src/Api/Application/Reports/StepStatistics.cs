@@ -44,13 +44,13 @@ public sealed class StepStatistics
         var statistics = new StepStatistics(selection);
         foreach (var @case in selection.Cases)
         {
-            statistics.AddWhole(@case);
+            statistics.AddCaseTotals(@case);
             statistics.AddTasks(@case);
         }
-        return statistics.View();
+        return statistics.ToView();
     }
 
-    private void AddWhole(ReportedCase @case)
+    private void AddCaseTotals(ReportedCase @case)
     {
         if (@case.Status == CaseStatus.Running)
             running++;
@@ -87,7 +87,7 @@ public sealed class StepStatistics
     private static TaskTally TallyOf<TKey>(Dictionary<TKey, TaskTally> tallies, TKey key)
         where TKey : notnull => CollectionsMarshal.GetValueRefOrAddDefault(tallies, key, out _) ??= new();
 
-    private StepStatisticsView View()
+    private StepStatisticsView ToView()
     {
         var spots = selection.Shown.Layout.Spots;
         StepTimeView[] inOrder =
@@ -168,14 +168,14 @@ public sealed class StepStatistics
 
     private ReturnsView ReturnsOf(StepTimeView step)
     {
-        StepReturn[] ofStep = [.. returns.Where(task => task.Step == step.Step).Select(task => task.Return!)];
-        var reasons = ofStep
+        StepReturn[] stepReturns = [.. returns.Where(task => task.Step == step.Step).Select(task => task.Return!)];
+        var reasons = stepReturns
             .Select(sentBack => StatisticsWords.ReasonOf(step.Step, sentBack, selection))
             .GroupBy(words => TextFolding.Fold(words).TrimEnd('.'))
             .Select(same => new ReturnReasonView(same.Min(StringComparer.Ordinal)!, same.Count()))
             .OrderByDescending(reason => reason.Count)
             .ThenBy(reason => reason.Words, StringComparer.Ordinal);
         var address = $"{Query.AddressOfTasks(ByStep, step.Step)}&only={TaskLists.Returned}";
-        return new(step.Name, ofStep.Length, [.. reasons.Take(MaxReasons)], address);
+        return new(step.Name, stepReturns.Length, [.. reasons.Take(MaxReasons)], address);
     }
 }

@@ -62,7 +62,7 @@ internal sealed class StepTimeExport(ReportSelector selector, ProcedureQueries p
             [
                 new(selection.Scope),
                 .. selection.Filters.Select(applied => new Text(applied.Words)),
-                new(StatisticsWords.Cases(found.Cases, language)),
+                new(StatisticsWords.FormatCaseCount(found.Cases, language)),
             ],
         };
     }

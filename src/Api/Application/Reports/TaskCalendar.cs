@@ -11,22 +11,22 @@ internal readonly record struct TaskDays(int Total, int Working);
 /// <summary>Counts the working days of many tasks. It asks the calendar only once for each recent day.</summary>
 internal sealed class TaskCalendar(WorkingCalendar calendar, DateOnly today)
 {
-    private const int RememberedDays = 2_048;
+    private const int CachedDays = 2_048;
 
-    private readonly int?[] untilToday = new int?[RememberedDays];
+    private readonly int?[] untilToday = new int?[CachedDays];
 
     public TaskDays CountDays(in StepTime task)
     {
-        var sinceEnd = task.DoneOn is { } done ? UntilToday(done) : 0;
-        var total = Math.Max(0, UntilToday(task.OpenedOn) - sinceEnd);
-        var working = task.TakenOn is { } taken ? Math.Clamp(UntilToday(taken) - sinceEnd, 0, total) : 0;
+        var sinceEnd = task.DoneOn is { } done ? WorkingDaysUntilToday(done) : 0;
+        var total = Math.Max(0, WorkingDaysUntilToday(task.OpenedOn) - sinceEnd);
+        var working = task.TakenOn is { } taken ? Math.Clamp(WorkingDaysUntilToday(taken) - sinceEnd, 0, total) : 0;
         return new(total, working);
     }
 
-    private int UntilToday(DateOnly day)
+    private int WorkingDaysUntilToday(DateOnly day)
     {
         var ago = today.DayNumber - day.DayNumber;
-        return ago is >= 0 and < RememberedDays
+        return ago is >= 0 and < CachedDays
             ? untilToday[ago] ??= calendar.WorkingDaysBetween(day, today)
             : calendar.WorkingDaysBetween(day, today);
     }

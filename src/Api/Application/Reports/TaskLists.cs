@@ -79,7 +79,7 @@ public sealed class TaskLists(ReportStore store)
                 selection.Names.StepName(task.Time.Step),
                 context.Organisation(task.Case.Organisation).Label,
                 task.Time.OpenedOn,
-                DaysOf(task, context)
+                DescribeDays(task, context)
             )
             {
                 IsLate = task.Time.IsLateOn(context.Today),
@@ -98,7 +98,7 @@ public sealed class TaskLists(ReportStore store)
             _ => true,
         };
 
-    private static string DaysOf(ListedTask task, ViewContext context)
+    private static string DescribeDays(ListedTask task, ViewContext context)
     {
         var days = task.Days.Total;
         if (task.Time.Return is not null)

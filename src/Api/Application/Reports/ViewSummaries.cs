@@ -59,7 +59,7 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
 
         var waits = StepStatistics.Build(selection);
         var running =
-            StatisticsWords.Cases(waits.Whole.Running, language) + language.Say(" đang xử lý", " in progress");
+            StatisticsWords.FormatCaseCount(waits.Whole.Running, language) + language.Say(" đang xử lý", " in progress");
         return (running, [head, .. WaitLines(waits, language)]);
     }
 
@@ -83,13 +83,13 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
             let sum = @group.Sums[column.Id]
             where sum is not null
             select $"{column.Label.LowerFirst()} {column.Print(sum.Value, language)}";
-        return $"{group.Name}: {string.Join(", ", sums.Prepend(StatisticsWords.Cases(group.Cases, language)))}";
+        return $"{group.Name}: {string.Join(", ", sums.Prepend(StatisticsWords.FormatCaseCount(group.Cases, language)))}";
     }
 
     private static IEnumerable<string> WaitLines(StepStatisticsView waits, Language language)
     {
         if (waits.Bottleneck is { } slowest)
-            yield return $"{StatisticsWords.Lead(slowest, language)}: {StatisticsWords.Detail(slowest, language)}";
+            yield return $"{StatisticsWords.BottleneckHeadline(slowest, language)}: {StatisticsWords.BottleneckDetail(slowest, language)}";
         if (waits.Returns.Count == 0)
             yield break;
         var returned = $"{language.Number(waits.Whole.Returned)}/{language.Number(waits.Cases)}";

@@ -94,7 +94,7 @@ public sealed record Bottleneck(string Step, string StepName, int Open, int Olde
 /// <param name="Ended">the number of those cases</param>
 public sealed record WholeCasesView(int Running, int Ended, decimal? MedianDays, int? NineOfTenDays)
 {
-    public const int NearDays = NearLimitStore.Days;
+    public const int NearDays = NearLimitStore.DaysAhead;
 
     public int MetLimits { get; init; }
 

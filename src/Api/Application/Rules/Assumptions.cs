@@ -60,16 +60,16 @@ public sealed class Assumptions(
     {
         var chosen = procedures.ToHashSet();
         var accepted = new Dictionary<string, Acceptance>();
-        await database.ReadAsync(CancellationToken.None, AcceptanceStore.Reading(accepted));
+        await database.ReadAsync(CancellationToken.None, AcceptanceStore.BuildReadQuery(accepted));
         var found = new List<AssumptionView>();
         foreach (var value in Candidates())
         {
-            var users = await uses.ListAsync(OverrideKinds.Find(OverrideKinds.Rule)!, value.Id);
-            if (!users.Any(use => chosen.Contains(use.Definition.Id) && Decides(value, use)))
+            var usingProcedures = await uses.ListAsync(OverrideKinds.Find(OverrideKinds.Rule)!, value.Id);
+            if (!usingProcedures.Any(use => chosen.Contains(use.Definition.Id) && DecidesOutcome(value, use)))
                 continue;
             var acceptance = accepted.GetValueOrDefault(value.Recorded);
             found.Add(
-                new(value.Recorded, value.Id, WordsOf(value).In(language), acceptance?.Name, acceptance?.On)
+                new(value.Recorded, value.Id, Describe(value).In(language), acceptance?.Name, acceptance?.On)
                 {
                     Question = questions.AnsweredBy(value.Id)?.In(language),
                 }
@@ -96,7 +96,7 @@ public sealed class Assumptions(
             async transaction =>
             {
                 await AuditLog.LockAsync(transaction);
-                if (await AcceptingAsync(transaction, by, ids) is [_, ..] calls)
+                if (await BuildAcceptCallsAsync(transaction, by, ids) is [_, ..] calls)
                     await transaction.CommitAsync(calls);
                 return true;
             },
@@ -110,19 +110,19 @@ public sealed class Assumptions(
 
     /// <summary>Returns the calls that record the acceptances. A value that is already accepted is skipped.</summary>
     /// <param name="transaction">must already hold the lock on the audit log</param>
-    internal async Task<Call[]> AcceptingAsync(ITransaction transaction, ActingUser by, IReadOnlyList<string>? ids)
+    internal async Task<Call[]> BuildAcceptCallsAsync(ITransaction transaction, ActingUser by, IReadOnlyList<string>? ids)
     {
         if (ids is null or [])
             return [];
         var accepted = new Dictionary<string, Acceptance>();
-        await transaction.ReadAsync(AcceptanceStore.Reading(accepted));
+        await transaction.ReadAsync(AcceptanceStore.BuildReadQuery(accepted));
         var now = clock.Now;
         var calls = new List<Call>();
         foreach (var value in Candidates().IntersectBy(ids.Except(accepted.Keys), value => value.Recorded))
         {
-            var entry = new AuditLogEntry(Other: WordsOf(value).Vi, Detail: value.Recorded);
-            calls.Add(AcceptanceStore.Adding(value.Recorded, new(by.Person, by.Name, now.Day)));
-            calls.Add(await AuditLog.AddingAsync(transaction, now, by.Person, by.Name, Act, entry));
+            var entry = new AuditLogEntry(Other: Describe(value).Vi, Detail: value.Recorded);
+            calls.Add(AcceptanceStore.BuildAddCall(value.Recorded, new(by.Person, by.Name, now.Day)));
+            calls.Add(await AuditLog.BuildAddCallsAsync(transaction, now, by.Person, by.Name, Act, entry));
         }
         return [.. calls];
     }
@@ -145,12 +145,12 @@ public sealed class Assumptions(
     /// <summary>
     /// The text of a yes-or-no rule describes only the "yes", so the answer to an open question is appended.
     /// </summary>
-    private Text WordsOf(RuleValue value) =>
+    private Text Describe(RuleValue value) =>
         value is { Content: FlagRule, Short: { } answer } && IsAnswer(value)
             ? new($"{value.Vi}: {answer.Vi}", $"{value.En}: {answer.En}")
             : new(value.Vi, value.En);
 
-    private bool Decides(RuleValue value, UsingProcedure use) =>
+    private bool DecidesOutcome(RuleValue value, UsingProcedure use) =>
         value.Content is ThresholdRule or CapRule
         || IsAnswer(value)
         || use.Steps.Any(step => use.Definition.Nodes.GetValueOrDefault(step) is Vote or GradedVote or Election);

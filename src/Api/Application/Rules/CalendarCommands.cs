@@ -60,8 +60,8 @@ public sealed class CalendarCommands(
         if (organisation < 0 || (unit is { } id && current.Directory.Find(id) is null))
             return null;
         var calendar = CalendarOf(unit, current);
-        OrganisationId?[] levels = unit is { } own
-            ? [own, .. current.Directory.AncestorsAt(own, clock.Today), null]
+        OrganisationId?[] levels = unit is { } unitId
+            ? [unitId, .. current.Directory.AncestorsAt(unitId, clock.Today), null]
             : [null];
         var rows = calendar
             .Rows.Where(row => row.Day.Year == year)
@@ -72,8 +72,8 @@ public sealed class CalendarCommands(
                 row.Source,
                 RuleInput.IdOf(row.State),
                 row.Provisional,
-                SourceOf(row.Day, out var isOwn),
-                isOwn
+                SourceOf(row.Day, out var isEnteredForUnit),
+                isEnteredForUnit
             ));
         // Removed days stay visible, so that they can be restored.
         var removed = current
@@ -96,15 +96,15 @@ public sealed class CalendarCommands(
             calendar.IsProvisional(new DateOnly(year, 1, 1), new DateOnly(year, 1, 1)),
             MayChange(viewer, unit, current),
             [.. rows.Concat(removed).OrderBy(row => row.Day)],
-            [.. changes.Select(change => ChangeView(change, language))]
+            [.. changes.Select(change => ToChangeView(change, language))]
         );
 
-        string SourceOf(DateOnly day, out bool isOwn)
+        string SourceOf(DateOnly day, out bool isEnteredForUnit)
         {
             var edit = levels
                 .Select(at => current.Calendars.EditOf(at, day))
                 .FirstOrDefault(found => found is not null);
-            isOwn = edit is not null && edit.Organisation == unit;
+            isEnteredForUnit = edit is not null && edit.Organisation == unit;
             return edit is null ? "file" : LabelOf(edit.Organisation, current).In(language);
         }
     }
@@ -158,7 +158,7 @@ public sealed class CalendarCommands(
         var plan = PlanEntry(request, viewer, current);
         if (plan.IsRefused)
             return plan.Refusal;
-        return ChangeView(await SaveAsync(viewer, plan.Value, plan.Value.Entry!.Reason, current, cancel), language);
+        return ToChangeView(await SaveAsync(viewer, plan.Value, plan.Value.Entry!.Reason, current, cancel), language);
     }
 
     /// <summary>Withdraws the entry of a day, or removes a day that is inherited from above. Starts the recount.</summary>
@@ -177,14 +177,14 @@ public sealed class CalendarCommands(
         var plan = PlanRemoval(viewer, UnitOf(organisation), day, current);
         if (plan.IsRefused)
             return plan.Refusal;
-        return ChangeView(await SaveAsync(viewer, plan.Value, reason!.Trim(), current, cancel), language);
+        return ToChangeView(await SaveAsync(viewer, plan.Value, reason!.Trim(), current, cancel), language);
     }
 
-    public async Task<CalendarChangeView?> ChangeAsync(
+    public async Task<CalendarChangeView?> FindChangeAsync(
         string id,
         Language language,
         CancellationToken cancel = default
-    ) => await store.FindAsync(id, cancel) is { } change ? ChangeView(change, language) : null;
+    ) => await store.FindAsync(id, cancel) is { } change ? ToChangeView(change, language) : null;
 
     private async Task<StoredCalendarChange> SaveAsync(
         Viewer viewer,
@@ -302,7 +302,7 @@ public sealed class CalendarCommands(
     /// <summary>Extends the plan for the new date with the removal of the old date.</summary>
     private Result<Plan> PlanMove(Plan plan, DateOnly oldDay, ReferenceData current)
     {
-        var (organisation, newDay, entered, words) = plan;
+        var (organisation, newDay, entered, description) = plan;
         var calendar = CalendarOf(organisation, current);
         if (calendar.RowOf(oldDay) is not { } moved)
             return NothingToMove;
@@ -317,8 +317,8 @@ public sealed class CalendarCommands(
         {
             After = after,
             Description = new(
-                $"{words.Vi}, thay cho ngày {oldDay.Print()}",
-                $"{words.En}, instead of {oldDay.Print()}"
+                $"{description.Vi}, thay cho ngày {oldDay.Print()}",
+                $"{description.En}, instead of {oldDay.Print()}"
             ),
             Vacated = new(organisation, oldDay, after, DescribeRemoval(organisation, oldDay, current))
             {
@@ -468,7 +468,7 @@ public sealed class CalendarCommands(
                 .StartsWith(post.Path, StringComparison.Ordinal)
         );
 
-    private static CalendarChangeView ChangeView(StoredCalendarChange change, Language language) =>
+    private static CalendarChangeView ToChangeView(StoredCalendarChange change, Language language) =>
         new(
             change.Id,
             change.Words.In(language),

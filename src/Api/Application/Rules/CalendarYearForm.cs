@@ -36,9 +36,9 @@ public sealed record CalendarYearForm(
     {
         var lines = calendar
             .RowsBetween(new(year, 1, 1), new(year, 12, 31))
-            .Where(row => DiffersFromWeek(row.Day, row.Kind))
+            .Where(row => DiffersFromNormalWeek(row.Day, row.Kind))
             .GroupBy(row => (row.Vi, row.En, row.Kind), row => row.Day)
-            .Select(days => new HolidayLine(new(days.Key.Vi, days.Key.En), days.Key.Kind, Ranges(days, days.Key.Kind)))
+            .Select(days => new HolidayLine(new(days.Key.Vi, days.Key.En), days.Key.Kind, FormatRanges(days, days.Key.Kind)))
             .UnionBy(SpareLines, line => (line.Name, line.Kind));
         return new(year, [.. lines], notice?.Issuer, notice?.Number, $"{notice?.Date.Print()}");
     }
@@ -47,9 +47,9 @@ public sealed record CalendarYearForm(
     {
         var errors = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<Text>>();
         foreach (var (index, line) in Lines.Index())
-            Add(PathOf(index), FaultOf(line));
-        Add("issuer", FaultOf(Issuer, new("Đề nghị ghi cơ quan ban hành.", "Enter the issuer.")));
-        Add("number", FaultOf(Number, new("Đề nghị ghi số thông báo.", "Enter the notice number.")));
+            Add(PathOf(index), ErrorOf(line));
+        Add("issuer", ErrorOf(Issuer, new("Đề nghị ghi cơ quan ban hành.", "Enter the issuer.")));
+        Add("number", ErrorOf(Number, new("Đề nghị ghi số thông báo.", "Enter the notice number.")));
         if (TypedDay.Read(Date) is not { } issued || issued > today)
             Add(
                 "date",
@@ -62,9 +62,9 @@ public sealed record CalendarYearForm(
             Add(PathOf(0), new("Đề nghị ghi các ngày nghỉ của năm.", "Enter the days off for the year."));
         return errors.Count == 0 ? null : Refusal.Invalid(errors.ToImmutable());
 
-        void Add(string path, Text? fault)
+        void Add(string path, Text? error)
         {
-            if (fault is { } sentence)
+            if (error is { } sentence)
                 errors[path] = [sentence];
         }
     }
@@ -79,7 +79,7 @@ public sealed record CalendarYearForm(
         var entries =
             from line in Lines
             from day in TypedDays.Read(line.Days, Year)!
-            where DiffersFromWeek(day, line.Kind)
+            where DiffersFromNormalWeek(day, line.Kind)
             select new CalendarEntry(
                 Organisation: null,
                 day,
@@ -99,7 +99,7 @@ public sealed record CalendarYearForm(
     /// <summary>Whether this form wrote the entry, and not the page for a single day.</summary>
     internal static bool HasWritten(CalendarEntry entry) => entry.Reason == Reason;
 
-    private Text? FaultOf(HolidayLine line)
+    private Text? ErrorOf(HolidayLine line)
     {
         if (
             line.Days?.Length > MaxTextLength
@@ -114,7 +114,7 @@ public sealed record CalendarYearForm(
             );
         foreach (var day in days)
         {
-            if (day.Year != Year && DiffersFromWeek(day, line.Kind))
+            if (day.Year != Year && DiffersFromNormalWeek(day, line.Kind))
                 return new(
                     $"Ngày {day.Print()} không thuộc năm {Year}. Đề nghị nhập vào lịch năm {day.Year}.",
                     $"{day.Print()} is not in {Year}. Enter it in the calendar for {day.Year}."
@@ -131,18 +131,18 @@ public sealed record CalendarYearForm(
     private static Text TooLong =>
         new($"Tối đa {MaxTextLength} ký tự.", $"Use {Plural.Format(MaxTextLength, "character")} or fewer.");
 
-    private static Text? FaultOf(string? text, Text missing)
+    private static Text? ErrorOf(string? text, Text missing)
     {
         if (string.IsNullOrWhiteSpace(text))
             return missing;
         return text.Length > MaxTextLength ? TooLong : null;
     }
 
-    private static bool DiffersFromWeek(DateOnly day, DayKind kind) =>
+    private static bool DiffersFromNormalWeek(DateOnly day, DayKind kind) =>
         WorkingCalendar.IsWeekday(day) == (kind == DayKind.Off);
 
     /// <summary>Writes days that follow each other as one range, also across a weekend.</summary>
-    private static string Ranges(IEnumerable<DateOnly> days, DayKind kind)
+    private static string FormatRanges(IEnumerable<DateOnly> days, DayKind kind)
     {
         var ranges = new List<(DateOnly First, DateOnly Last)>();
         foreach (var day in days)

@@ -52,7 +52,7 @@ public sealed class CalendarYears(
             .Distinct()
             .Order()
             .ToLookup(before.IsWorkingDay);
-        var moves = await MovesAsync(form, confirmed, current, language);
+        var moves = await PreviewMovesAsync(form, confirmed, current, language);
         return new CalendarYearPreview(NowOff: [.. changed[true]], NowWorked: [.. changed[false]], moves);
     }
 
@@ -64,12 +64,12 @@ public sealed class CalendarYears(
         if (RefusalOf(viewer, form) is { } refusal)
             return refusal;
 
-        var moves = await MovesAsync(form, WithConfirmedYear(current.Calendars, form), current, Language.Vietnamese);
+        var moves = await PreviewMovesAsync(form, WithConfirmedYear(current.Calendars, form), current, Language.Vietnamese);
         var change = new StoredCalendarChange(
             Guid.CreateVersion7().ToString("N"),
             Organisation: null,
             new DateOnly(form.Year, 1, 1),
-            WordsOf(form),
+            Describe(form),
             Reason: form.Entries().First().Source,
             viewer.Name,
             clock.Now,
@@ -79,7 +79,7 @@ public sealed class CalendarYears(
         );
         var entries = new List<CalendarEntry>();
         foreach (var entry in form.Entries())
-            entries.Add(await WithOwnDocumentAsync(entry) ?? entry);
+            entries.Add(await FindEntryFromOtherDocumentAsync(entry) ?? entry);
         await store.ConfirmYearAsync(
             change,
             viewer.Person,
@@ -96,23 +96,23 @@ public sealed class CalendarYears(
         MayConfirm(viewer, form.Year) ? form.Check(clock.Today) : CalendarCommands.OutsideOwnOrganisation;
 
     /// <summary>A day that was entered from another document, such as a day off for a storm, keeps that document.</summary>
-    private async Task<CalendarEntry?> WithOwnDocumentAsync(CalendarEntry entry)
+    private async Task<CalendarEntry?> FindEntryFromOtherDocumentAsync(CalendarEntry entry)
     {
         if (await store.EntryAsync(organisation: null, entry.Day) is not { State: Confidence.Confirmed } stored)
             return null;
         return stored.Kind == entry.Kind && !CalendarYearForm.HasWritten(stored) ? stored : null;
     }
 
-    private Task<CalendarPreview> MovesAsync(
+    private Task<CalendarPreview> PreviewMovesAsync(
         CalendarYearForm form,
         Calendars confirmed,
         ReferenceData current,
         Language language
-    ) => commands.PreviewAsync(new(null, Date: null, confirmed, WordsOf(form)), current, language, default);
+    ) => commands.PreviewAsync(new(null, Date: null, confirmed, Describe(form)), current, language, default);
 
     private static Calendars WithConfirmedYear(Calendars calendars, CalendarYearForm form) =>
         new(
-            calendars.Files.Confirmed([form.Year]),
+            calendars.Files.WithConfirmedYears([form.Year]),
             [
                 .. calendars.Edits.Where(edit => edit.Organisation is not null || edit.Day.Year != form.Year),
                 .. form.Entries().Select(entry => entry.Edit),
@@ -127,7 +127,7 @@ public sealed class CalendarYears(
             .Select(row => row.Day)
             .Except(form.Entries().Select(entry => entry.Day));
 
-    private static Text WordsOf(CalendarYearForm form) =>
+    private static Text Describe(CalendarYearForm form) =>
         new(
             $"Lịch làm việc: xác nhận lịch nghỉ năm {form.Year}",
             $"Working calendar: days off confirmed for {form.Year}"

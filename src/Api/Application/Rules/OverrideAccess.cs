@@ -22,13 +22,13 @@ internal static class OverrideAccess
             .ContextOn(today);
         var overrides = new GuardedOverrides(before, after, [.. referenceData.Definitions.All]);
         var guarded = entries.Where(entry =>
-            overrides.CanWiden(entry) || GuardedVotes.AreChangedBy(entry, before, after)
+            overrides.CanWidenAccess(entry) || GuardedVotes.AreChangedBy(entry, before, after)
         );
-        var lines = guarded.SelectMany(entry => Lines(entry, before, after)).ToArray();
+        var lines = guarded.SelectMany(entry => DescribeEntry(entry, before, after)).ToArray();
         return lines.Length == 0
             ? null
             : new(
-                entries.Any(overrides.CanWiden)
+                entries.Any(overrides.CanWidenAccess)
                     ? new("Sửa quy định về hồ sơ hạn chế", "Change rules for restricted cases")
                     : new("Sửa quy định về biểu quyết, thẩm quyền", "Change rules for votes or competence"),
                 [.. lines],
@@ -37,11 +37,11 @@ internal static class OverrideAccess
             );
     }
 
-    private static IEnumerable<Text> Lines(OverrideEntry entry, OverrideContext before, OverrideContext after)
+    private static IEnumerable<Text> DescribeEntry(OverrideEntry entry, OverrideContext before, OverrideContext after)
     {
         var kind = OverrideKinds.Find(entry.Kind)!;
-        var oldContent = before.Find(kind, entry.Key)?.Shown(entry.From).Content;
-        var newContent = after.Find(kind, entry.Key)!.Shown(entry.From).Content;
+        var oldContent = before.Find(kind, entry.Key)?.PeriodToShow(entry.From).Content;
+        var newContent = after.Find(kind, entry.Key)!.PeriodToShow(entry.From).Content;
         yield return Labelled(kind.Name, kind.NameOf(entry.Key, newContent));
         if (kind.LongText(newContent) is { } text)
         {
@@ -54,12 +54,12 @@ internal static class OverrideAccess
         else
         {
             if (oldContent is not null)
-                yield return Labelled(new("Hiện nay", "Current"), kind.Words(entry.Key, oldContent.Value, before));
-            yield return Labelled(new("Nội dung mới", "New"), kind.Words(entry.Key, newContent, after));
+                yield return Labelled(new("Hiện nay", "Current"), kind.DescribeContent(entry.Key, oldContent.Value, before));
+            yield return Labelled(new("Nội dung mới", "New"), kind.DescribeContent(entry.Key, newContent, after));
         }
         yield return RequestLines.From(entry.From);
         yield return RequestLines.Because(entry.Reason);
     }
 
-    private static Text Labelled(Text label, Text words) => new($"{label.Vi}: {words.Vi}", $"{label.En}: {words.En}");
+    private static Text Labelled(Text label, Text text) => new($"{label.Vi}: {text.Vi}", $"{label.En}: {text.En}");
 }

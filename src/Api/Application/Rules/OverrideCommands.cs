@@ -26,7 +26,7 @@ public sealed class OverrideCommands(
     ReferenceDataCache referenceData,
     CaseClock clock,
     RecountService recounts,
-    TwoPersonRule rule
+    TwoPersonRule twoPersonRule
 )
 {
     private static readonly AuditAct Entered = new("own-entered", (row, words) =>
@@ -97,13 +97,13 @@ public sealed class OverrideCommands(
     {
         var context = referenceData.Current.ContextOn(clock.Today);
         if (key is null)
-            return kind.New is null ? null : (kind.Form(variant, null, context), null);
+            return kind.New is null ? null : (kind.BuildForm(variant, null, context), null);
         if (context.Find(kind, key) is not { } item)
             return null;
-        var currentContent = (item.On(from) ?? item.Shown(from)).Content;
+        var currentContent = (item.On(from) ?? item.PeriodToShow(from)).Content;
         return (
-            kind.Form(key, currentContent, context),
-            JsonSerializer.SerializeToElement(kind.Fill(key, currentContent, context))
+            kind.BuildForm(key, currentContent, context),
+            JsonSerializer.SerializeToElement(kind.BuildInitialValues(key, currentContent, context))
         );
     }
 
@@ -142,9 +142,9 @@ public sealed class OverrideCommands(
         }
         else
         {
-            JsonElement? currentContent = item is null ? null : (item.On(from) ?? item.Shown(from)).Content;
+            JsonElement? currentContent = item is null ? null : (item.On(from) ?? item.PeriodToShow(from)).Content;
             var form = StandaloneForm.Read(
-                kind.Form(key ?? variant, currentContent, context),
+                kind.BuildForm(key ?? variant, currentContent, context),
                 request.Typed ?? default,
                 clock.Today
             );
@@ -205,7 +205,7 @@ public sealed class OverrideCommands(
             );
         if (to < from)
             errors.Add("to", "Ngày cuối ở trước ngày đầu.", "The end date cannot be before the start date.");
-        if (to is null && !request.Open && item?.NextAfter(from) is { } next)
+        if (to is null && !request.Open && item?.NextPeriodStartAfter(from) is { } next)
             to = next.AddDays(-1);
         return to;
     }
@@ -235,7 +235,7 @@ public sealed class OverrideCommands(
         Viewer viewer,
         string kind,
         string key,
-        int entry,
+        int entryNumber,
         CancellationToken cancel = default
     )
     {
@@ -246,34 +246,34 @@ public sealed class OverrideCommands(
         if (
             OverrideKinds.Find(kind) is not { } itemKind
             || context.Find(itemKind, key) is not { } item
-            || item.Standing.FirstOrDefault(candidate => candidate.Number == entry) is not { } reviewed
+            || item.Standing.FirstOrDefault(candidate => candidate.Number == entryNumber) is not { } reviewed
         )
             return Refusals.NotFound;
         return await AddAsync(
             viewer,
             [reviewed with { Over = item.ShippedAsJson, ByName = viewer.Name, At = clock.Now }],
-            entry,
+            entryNumber,
             cancel
         );
     }
 
     /// <summary>Stores all entries or none.</summary>
-    /// <param name="seen">the number of the first item's latest entry, as the user last saw it; null: do not
+    /// <param name="lastSeenEntry">the number of the first item's latest entry, as the user last saw it; null: do not
     /// check</param>
     internal async Task<Refusal?> AddAsync(
         Viewer viewer,
         IReadOnlyList<OverrideEntry> entries,
-        int? seen,
+        int? lastSeenEntry,
         CancellationToken cancel
     )
     {
         if (!viewer.MayEditRules())
             return Refusal.NotAllowed;
         // Leave out the time, so that a repeated request is recognised and stored once.
-        var act = new GuardedOverride([.. entries.Select(entry => entry with { At = default })], seen);
+        var act = new GuardedOverride([.. entries.Select(entry => entry with { At = default })], lastSeenEntry);
         var change = OverrideAccess.ChangeOf(entries, referenceData.Current, clock.Today);
-        return await rule.GuardAsync(ActingUser.From(viewer), async guard =>
-            guard.Check(act, change) ?? await CommitAsync(viewer, guard, entries, seen, cancel)
+        return await twoPersonRule.GuardAsync(ActingUser.From(viewer), async guard =>
+            guard.Check(act, change) ?? await CommitAsync(viewer, guard, entries, lastSeenEntry, cancel)
         );
     }
 
@@ -281,7 +281,7 @@ public sealed class OverrideCommands(
         Viewer viewer,
         AccessGuard guard,
         IReadOnlyList<OverrideEntry> entries,
-        int? seen,
+        int? lastSeenEntry,
         CancellationToken cancel
     )
     {
@@ -289,9 +289,9 @@ public sealed class OverrideCommands(
             async transaction =>
             {
                 await guard.BeginAsync(transaction);
-                if (await AddingAsync(transaction, viewer, entries, seen) is not { } calls)
+                if (await BuildAddCallsAsync(transaction, viewer, entries, lastSeenEntry) is not { } calls)
                     return ChangedMeanwhile;
-                await transaction.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
+                await transaction.CommitAsync([.. calls, ReferenceDataCache.BuildInvalidateCall()]);
                 return null;
             },
             alone: true,
@@ -305,34 +305,34 @@ public sealed class OverrideCommands(
     }
 
     /// <summary>Returns the calls that store entries in a transaction; null if somebody has changed the first item since it was seen.</summary>
-    internal async Task<Call[]?> AddingAsync(
+    internal async Task<Call[]?> BuildAddCallsAsync(
         ITransaction transaction,
         Viewer viewer,
         IReadOnlyList<OverrideEntry> entries,
-        int? seen = null
+        int? lastSeenEntry = null
     )
     {
         // Takes the lock. Other writers wait here and then see these entries.
         await AuditLog.LockAsync(transaction);
-        var layer = referenceData.Current.Overrides;
+        var overrides = referenceData.Current.Overrides;
         var later = new List<OverrideEntry>();
-        await transaction.ReadAsync(OverrideStore.After(layer.Last, later.Add));
-        layer = layer.With(later);
-        var last = layer.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
-        if (seen is not null && last is not null && last.Number != seen)
+        await transaction.ReadAsync(OverrideStore.BuildEntriesAfterQuery(overrides.Last, later.Add));
+        overrides = overrides.With(later);
+        var last = overrides.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
+        if (lastSeenEntry is not null && last is not null && last.Number != lastSeenEntry)
             return null;
         var logged = entries.Select(entry => (ActOf(entry), AuditEntryOf(entry)));
         return
         [
-            .. entries.Select(Adding),
-            .. await AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
+            .. entries.Select(BuildAddCall),
+            .. await AuditLog.BuildAddCallsAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
         ];
 
-        Call Adding(OverrideEntry entry, int index) =>
-            OverrideStore.Adding(
+        Call BuildAddCall(OverrideEntry entry, int index) =>
+            OverrideStore.BuildAddCall(
                 entry with
                 {
-                    Number = layer.Last + 1 + index,
+                    Number = overrides.Last + 1 + index,
                     At = clock.Now,
                     ByName = viewer.Name,
                 },
@@ -346,18 +346,18 @@ public sealed class OverrideCommands(
     {
         var kind = OverrideKinds.Find(entry.Kind)!;
         var context = referenceData.Current.ContextOn(clock.Today);
-        var content = entry.Content ?? context.Find(kind, entry.Key)?.Shown(entry.From).Content;
+        var content = entry.Content ?? context.Find(kind, entry.Key)?.PeriodToShow(entry.From).Content;
         return new(
             First: entry.From,
             Last: entry.To,
             Other: kind.Name.Vi,
             Reason: entry.Reason,
-            Detail: content is { } value ? Truncate(kind.Words(entry.Key, value, context).Vi) : entry.Key
+            Detail: content is { } value ? Truncate(kind.DescribeContent(entry.Key, value, context).Vi) : entry.Key
         );
     }
 
-    private static string Truncate(string words) =>
-        words.Length <= MaxTextLength ? words : string.Concat(words.AsSpan(0, MaxTextLength - 1), "…");
+    private static string Truncate(string text) =>
+        text.Length <= MaxTextLength ? text : string.Concat(text.AsSpan(0, MaxTextLength - 1), "…");
 
     private (LegalBasis? Basis, Confidence State) ReadBasis(OverrideRequest request, FieldErrors errors)
     {

@@ -74,7 +74,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         var current = await referenceData.RefreshAsync(cancel);
         var context = current.ContextOn(clock.Today);
         return OverrideFileReader.Read(name, text, current, clock.Today, (_, _) => true) is { } lines
-            ? lines.Select((line, index) => View(line, index, context, language)).ToArray()
+            ? lines.Select((line, index) => ToLineView(line, index, context, language)).ToArray()
             : Unreadable;
     }
 
@@ -133,12 +133,12 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
                     At = clock.Now,
                 }),
             ],
-            seen: null,
+            lastSeenEntry: null,
             cancel
         );
     }
 
-    private static OverrideLineView View(ProposedOverride line, int index, OverrideContext context, Language language)
+    private static OverrideLineView ToLineView(ProposedOverride line, int index, OverrideContext context, Language language)
     {
         var kind = OverrideKinds.Find(line.Kind);
         var item = kind is null ? null : context.Find(kind, line.Key);
@@ -154,9 +154,9 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
             line.From,
             line.To,
             kind is not null && line is { Fault: null, Content: { } content }
-                ? kind.Words(line.Key, content, context).In(language)
+                ? kind.DescribeContent(line.Key, content, context).In(language)
                 : null,
-            inForce is null ? null : kind!.Words(line.Key, inForce.Content, context).In(language),
+            inForce is null ? null : kind!.DescribeContent(line.Key, inForce.Content, context).In(language),
             line.IsKnown,
             line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.Day.Print()}" : null,
             line.Fault?.In(language)

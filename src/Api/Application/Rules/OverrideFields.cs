@@ -18,7 +18,7 @@ public static class OverrideFields
             FormSources.None with
             {
                 Values = filled,
-                Shown = field => StandaloneForm.Shows(field, fields, filled),
+                Shown = field => StandaloneForm.IsShown(field, fields, filled),
             },
             context
         );

@@ -75,8 +75,8 @@ public sealed class OverridePreviews(
                 MaxCases,
                 cancel
             );
-        var running = await impact.RunningAsync(viewer.ForReads(), procedureIds, cancel);
-        var moves = itemKind.CountsBy(entry.Key) is { } rule
+        var running = await impact.CountRunningAsync(viewer.ForReads(), procedureIds, cancel);
+        var moves = itemKind.DeadlineRuleOf(entry.Key) is { } rule
             ? (await impact.MovesAsync(after, [rule], entry.From, clock.Today, cancel))
                 .Where(move => !move.IsHidden)
                 .ToArray()
@@ -97,7 +97,7 @@ public sealed class OverridePreviews(
         );
 
         string? Describe(ContentPeriod? period) =>
-            period is null ? null : itemKind.Words(entry.Key, period.Content, context).In(language);
+            period is null ? null : itemKind.DescribeContent(entry.Key, period.Content, context).In(language);
 
         OverrideCaseView CaseViewOf(AffectedCase affected)
         {
@@ -109,7 +109,7 @@ public sealed class OverridePreviews(
                 current.Directory.LabelOf(affected.Organisation).In(language),
                 definition.Name.In(language),
                 affected.Step is { } step ? definition.Nodes.GetValueOrDefault(step)?.Label.In(language) : null,
-                itemKind.ChangeFor(affected.Organisation, entry.Key, effectiveDate, context, contextAfter)?.In(language)
+                itemKind.DescribeChangeFor(affected.Organisation, entry.Key, effectiveDate, context, contextAfter)?.In(language)
             );
         }
     }
@@ -126,7 +126,7 @@ public sealed class OverridePreviews(
                     move.Case.ToString(),
                     move.CaseNumber,
                     move.SubjectName,
-                    DeadlineOf(move),
+                    DeadlineNameOf(move),
                     move.Statutory,
                     move.From,
                     move.To,
@@ -135,7 +135,7 @@ public sealed class OverridePreviews(
         ];
 
         bool BecomesOverdue(DeadlineMove move) => move.To < clock.Today && move.From >= clock.Today;
-        string DeadlineOf(DeadlineMove move) => CalendarCommands.StepOrSpanName(move, current).In(language);
+        string DeadlineNameOf(DeadlineMove move) => CalendarCommands.StepOrSpanName(move, current).In(language);
     }
 
     /// <summary>Returns the problems that the checks find on the entry's first day with the entry, but not without it.</summary>

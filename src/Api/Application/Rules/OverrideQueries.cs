@@ -100,10 +100,10 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             if (found.Count > PageSize)
                 break;
         }
-        var running = await RunningAsync(viewer, found.Take(PageSize), cancel);
+        var runningCounts = await CountRunningCasesAsync(viewer, found.Take(PageSize), cancel);
         var items = new List<OverrideItemView>();
         foreach (var item in found.Take(PageSize))
-            items.Add(await ItemAsync(item, viewer.Today, running, language, cancel));
+            items.Add(await BuildItemViewAsync(item, viewer.Today, runningCounts, language, cancel));
         return new(items, found.Count > PageSize ? $"{found[PageSize - 1].Kind.Id}/{found[PageSize - 1].Key}" : null);
     }
 
@@ -120,7 +120,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         if (OverrideKinds.Find(kind) is not { } itemKind || context.Find(itemKind, key) is not { } item)
             return null;
         return new(
-            await ItemAsync(item, viewer.Today, await RunningAsync(viewer, [item], cancel), language, cancel),
+            await BuildItemViewAsync(item, viewer.Today, await CountRunningCasesAsync(viewer, [item], cancel), language, cancel),
             [.. item.Laid.Reverse().Select(period => PeriodView(item, period, context, language))],
             [
                 .. context
@@ -130,22 +130,22 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             ],
             viewer.MayEditRules(),
             !item.Shipped.IsEmpty,
-            OverrideTables.Build(itemKind, key, item.Shown(viewer.Today).Content, context, language)
+            OverrideTables.Build(itemKind, key, item.PeriodToShow(viewer.Today).Content, context, language)
         );
     }
 
     /// <summary>Lists the overrides whose shipped content a later release has changed, with the old and the new shipped content.</summary>
-    public IReadOnlyList<OverrideChangedView> Changed(Viewer viewer, Language language)
+    public IReadOnlyList<OverrideChangedView> ListChangedByRelease(Viewer viewer, Language language)
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
         return
         [
             .. OverrideKinds
                 .All.SelectMany(context.All)
-                .Where(item => item.ChangedByBoth(viewer.Today))
+                .Where(item => item.HasShippedChangedSinceOverride(viewer.Today))
                 .Select(item =>
                 {
-                    var own = item.Own(viewer.Today)!;
+                    var activeOverride = item.FindActiveOverride(viewer.Today)!;
                     return new OverrideChangedView(
                         item.Kind.Id,
                         item.Kind.Name.In(language),
@@ -153,20 +153,20 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                         Name(item, viewer.Today, language),
                         PeriodView(
                             item,
-                            item.Laid.First(period => period.Entry?.Number == own.Number),
+                            item.Laid.First(period => period.Entry?.Number == activeOverride.Number),
                             context,
                             language
                         ),
                         [
                             .. OverridableItem
-                                .Remembered(own)
+                                .ReadShippedAtEntry(activeOverride)
                                 .Select(period => PeriodView(item, period, context, language)),
                         ],
                         [.. item.Shipped.Select(period => PeriodView(item, period, context, language))],
-                        own.Number
+                        activeOverride.Number
                     )
                     {
-                        TextBefore = OverridableItem.Remembered(own) is [.., var before]
+                        TextBefore = OverridableItem.ReadShippedAtEntry(activeOverride) is [.., var before]
                             ? item.Kind.LongText(before.Content)
                             : null,
                         TextNow = item.Shipped is [.., var now] ? item.Kind.LongText(now.Content) : null,
@@ -193,25 +193,25 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         Language language
     )
     {
-        var shown = item.Shown(context.Today);
+        var shown = item.PeriodToShow(context.Today);
         if (filter.State is { } state && (!item.Kind.HasBasis || RuleInput.IdOf(shown.State) != state))
             return false;
         if (
-            filter.Only == OverrideFilter.Own && item.Own(context.Today) is null
-            || filter.Only == OverrideFilter.Changed && !item.ChangedByBoth(context.Today)
+            filter.Only == OverrideFilter.Own && item.FindActiveOverride(context.Today) is null
+            || filter.Only == OverrideFilter.Changed && !item.HasShippedChangedSinceOverride(context.Today)
         )
             return false;
         if (words.Length == 0)
             return true;
         var name = item.Kind.NameOf(item.Key, shown.Content).In(language);
-        var wording = item.Kind.Words(item.Key, shown.Content, context).In(language);
-        var summary = item.Kind.Short(item.Key, shown.Content)?.In(language);
+        var wording = item.Kind.DescribeContent(item.Key, shown.Content, context).In(language);
+        var summary = item.Kind.DescribeBriefly(item.Key, shown.Content)?.In(language);
         var text = TextFolding.Fold($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
 
     /// <summary>Counts the running cases of the procedures that use these items.</summary>
-    private async Task<IReadOnlyDictionary<string, int>> RunningAsync(
+    private async Task<IReadOnlyDictionary<string, int>> CountRunningCasesAsync(
         Viewer viewer,
         IEnumerable<OverridableItem> items,
         CancellationToken cancel
@@ -220,37 +220,37 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         var procedures = new HashSet<string>();
         foreach (var item in items)
             procedures.UnionWith((await uses.ListAsync(item.Kind, item.Key, cancel)).Select(use => use.Definition.Id));
-        return await impact.RunningAsync(viewer.ForReads(), [.. procedures], cancel);
+        return await impact.CountRunningAsync(viewer.ForReads(), [.. procedures], cancel);
     }
 
-    private async Task<OverrideItemView> ItemAsync(
+    private async Task<OverrideItemView> BuildItemViewAsync(
         OverridableItem item,
         DateOnly today,
-        IReadOnlyDictionary<string, int> running,
+        IReadOnlyDictionary<string, int> runningCounts,
         Language language,
         CancellationToken cancel
     )
     {
-        var shown = item.Shown(today);
-        var replacing = referenceData.Current.Rules.Regulations.Replacing(item.On(today)?.Basis, today);
+        var shown = item.PeriodToShow(today);
+        var replacing = referenceData.Current.Rules.Regulations.FindReplacement(item.On(today)?.Basis, today);
         return new(
             item.Kind.Id,
             item.Key,
             Name(item, today, language),
-            item.Kind.Short(item.Key, shown.Content)?.In(language),
+            item.Kind.DescribeBriefly(item.Key, shown.Content)?.In(language),
             shown.From,
             shown.To,
             BasisOf(shown, language),
             item.Kind.HasBasis ? RuleInput.IdOf(shown.State) : null,
-            item.Own(today) is not null,
-            item.ChangedByBoth(today),
+            item.FindActiveOverride(today) is not null,
+            item.HasShippedChangedSinceOverride(today),
             [
                 .. (await uses.ListAsync(item.Kind, item.Key, cancel)).Select(use => new OverrideUseView(
                     use.Definition.Id,
                     use.Definition.Name.In(language),
                     [.. use.Steps.Select(step => use.Definition.Nodes[step].Label.In(language))],
                     [.. use.Places.Select(place => place.Paper?.In(language)).OfType<string>().Distinct()],
-                    running.GetValueOrDefault(use.Definition.Id)
+                    runningCounts.GetValueOrDefault(use.Definition.Id)
                 )),
             ]
         )
@@ -260,7 +260,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     }
 
     private static string Name(OverridableItem item, DateOnly today, Language language) =>
-        item.Kind.NameOf(item.Key, item.Shown(today).Content).In(language);
+        item.Kind.NameOf(item.Key, item.PeriodToShow(today).Content).In(language);
 
     private static OverridePeriodView PeriodView(
         OverridableItem item,
@@ -271,8 +271,8 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         new(
             period.From,
             period.To,
-            item.Kind.Words(item.Key, period.Content, context).In(language),
-            item.Kind.Short(item.Key, period.Content)?.In(language),
+            item.Kind.DescribeContent(item.Key, period.Content, context).In(language),
+            item.Kind.DescribeBriefly(item.Key, period.Content)?.In(language),
             BasisOf(period, language),
             item.Kind.HasBasis ? RuleInput.IdOf(period.State) : null,
             NoteOf(item, period, language),
@@ -291,7 +291,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             entry.Number,
             entry.From,
             entry.To,
-            entry.Content is { } content ? item.Kind.Words(item.Key, content, context).In(language) : null,
+            entry.Content is { } content ? item.Kind.DescribeContent(item.Key, content, context).In(language) : null,
             entry.Reason,
             entry.ByName,
             entry.At.InVietnam
@@ -305,8 +305,8 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         if (entry.Content is not { } content || item.Kind.LongText(content) is null)
             return [];
         var earlier = OverrideSet.Empty.With(context.Layer.Entries.Where(other => other.Number < entry.Number));
-        var replaced = OverridableItem.Find(item.Kind, item.Key, context.Shipped, earlier)?.Shown(entry.From);
-        return replaced is null ? [] : item.Kind.Changes(item.Key, replaced.Content, content, context);
+        var replaced = OverridableItem.Find(item.Kind, item.Key, context.Shipped, earlier)?.PeriodToShow(entry.From);
+        return replaced is null ? [] : item.Kind.DescribeChanges(item.Key, replaced.Content, content, context);
     }
 
     private static string? BasisOf(ContentPeriod period, Language language) =>

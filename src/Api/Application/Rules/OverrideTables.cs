@@ -24,10 +24,10 @@ internal static class OverrideTables
     {
         if (!kind.TellsRows)
             return [];
-        var filled = kind.Fill(key, content, context);
+        var filled = kind.BuildInitialValues(key, content, context);
         return
         [
-            .. kind.Form(key, content, context)
+            .. kind.BuildForm(key, content, context)
                 .Where(field => field.Type == FieldType.Repeat && filled[field.Id] is JsonArray { Count: > 0 })
                 .Select(field => Table(field, (JsonArray)filled[field.Id]!, language)),
         ];

@@ -43,7 +43,7 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
                 .. current
                     .Versions.Select(workflow => new UsingProcedure(
                         workflow,
-                        [.. entry.Kind.UsedIn(workflow, entry.Key).Distinct()]
+                        [.. entry.Kind.FindUsages(workflow, entry.Key).Distinct()]
                     ))
                     .Where(use => !use.Places.IsEmpty),
             ]

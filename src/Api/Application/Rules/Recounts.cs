@@ -83,7 +83,7 @@ public sealed class Recounts(
         var moves = await ruleMoves.MovesAsync(current, durations, DateOnly.MinValue, clock.Today, round.Cancel);
         // If a deadline moved but kept its length, the calendar moved it. Those are recounted later.
         var cases = moves.Where(move => move.HasNewLength).Select(move => move.Case);
-        if (await RecountAllAsync(cases, Because(NewRulesReason) with { IsCorrection = true }, round))
+        if (await RecountAllAsync(cases, RecountCommand(NewRulesReason) with { IsCorrection = true }, round))
             await settings.SetAsync(CountedEditionSetting, edition, round.Cancel);
     }
 
@@ -104,21 +104,21 @@ public sealed class Recounts(
             visibleRemaining.UnionWith(untried.Where(move => !move.IsHidden).Select(move => move.Case));
             foreach (var batch in untried.Select(move => move.Case).Distinct().Chunk(BatchSize))
             {
-                failed.UnionWith(await RecountAsync(batch, Because(change.Words.Vi), round));
+                failed.UnionWith(await RecountAsync(batch, RecountCommand(change.Words.Vi), round));
                 tried.UnionWith(batch);
                 visibleRemaining.ExceptWith(batch.Except(failed));
-                await calendars.ProgressAsync(change.Id, visibleRemaining.Count, done: false, round.Cancel);
+                await calendars.SaveProgressAsync(change.Id, visibleRemaining.Count, done: false, round.Cancel);
             }
         }
         // Also recount the deadlines that do not move, so that they no longer say "provisional".
         if (change.MayCoverYear)
         {
-            var casesInYear = await calendars.CountingInAsync(change.Day.Year, round.Cancel);
-            failed.UnionWith(await RecountAsync(casesInYear.Except(tried), Because(change.Words.Vi), round));
+            var casesInYear = await calendars.FindCasesCountingInAsync(change.Day.Year, round.Cancel);
+            failed.UnionWith(await RecountAsync(casesInYear.Except(tried), RecountCommand(change.Words.Vi), round));
         }
         round.Recounted += tried.Count;
         if (failed.Count == 0)
-            await calendars.ProgressAsync(change.Id, left: 0, done: true, round.Cancel);
+            await calendars.SaveProgressAsync(change.Id, casesLeft: 0, done: true, round.Cancel);
     }
 
     private async Task ApplyOverridesAsync(Round round)
@@ -126,27 +126,27 @@ public sealed class Recounts(
         var current = await referenceData.RefreshAsync(round.Cancel);
         var stored = await settings.GetAsync(LastRecountedSetting, round.Cancel);
         var lastRecounted = int.TryParse(stored, CultureInfo.InvariantCulture, out var number) ? number : 0;
-        var reached = lastRecounted;
+        var lastSucceeded = lastRecounted;
         var allSucceeded = true;
         foreach (var entry in current.Overrides.Entries.Where(entry => entry.Number > lastRecounted))
         {
-            if (OverrideKinds.Find(entry.Kind) is { } kind && kind.CountsBy(entry.Key) is { } rule)
+            if (OverrideKinds.Find(entry.Kind) is { } kind && kind.DeadlineRuleOf(entry.Key) is { } rule)
             {
-                var words = entry.Content is { } content
-                    ? kind.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi
+                var description = entry.Content is { } content
+                    ? kind.DescribeContent(entry.Key, content, current.ContextOn(clock.Today)).Vi
                     : rule;
                 var moves = await ruleMoves.MovesAsync(current, [rule], entry.From, clock.Today, round.Cancel);
                 allSucceeded &= await RecountAllAsync(
                     moves.Select(move => move.Case),
-                    Because($"Quy định mới: {words}"),
+                    RecountCommand($"Quy định mới: {description}"),
                     round
                 );
             }
             if (allSucceeded)
-                reached = entry.Number;
+                lastSucceeded = entry.Number;
         }
-        if (reached != lastRecounted)
-            await settings.SetAsync(LastRecountedSetting, reached.ToString(CultureInfo.InvariantCulture), round.Cancel);
+        if (lastSucceeded != lastRecounted)
+            await settings.SetAsync(LastRecountedSetting, lastSucceeded.ToString(CultureInfo.InvariantCulture), round.Cancel);
     }
 
     /// <summary>
@@ -155,8 +155,8 @@ public sealed class Recounts(
     /// </summary>
     private async Task<bool> ApplyCalendarFilesAsync(IEnumerable<StoredCalendarChange> applied, Round round)
     {
-        var inUse = $"{referenceData.CalendarDigest} {editions.Current.Name} {typeof(Engine).Module.ModuleVersionId}";
-        if (await settings.GetAsync(ComparedSetting, round.Cancel) == inUse)
+        var fingerprint = $"{referenceData.CalendarDigest} {editions.Current.Name} {typeof(Engine).Module.ModuleVersionId}";
+        if (await settings.GetAsync(ComparedSetting, round.Cancel) == fingerprint)
             return true;
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
         // a change that was entered meanwhile comes first, under its own reason
@@ -165,13 +165,13 @@ public sealed class Recounts(
             return false;
         // Skip the cases that have just failed. They must be retried with the reason of their own change.
         var cases = moves.Select(move => move.Case).Except(round.Failed);
-        if (!await RecountAllAsync(cases, Because(NewFilesReason), round) || round.Failed.Count > 0)
+        if (!await RecountAllAsync(cases, RecountCommand(NewFilesReason), round) || round.Failed.Count > 0)
             return false;
-        await settings.SetAsync(ComparedSetting, inUse, round.Cancel);
+        await settings.SetAsync(ComparedSetting, fingerprint, round.Cancel);
         return true;
     }
 
-    private static RecountDeadlines Because(string reason) => new(reason) { By = Actor.Clock };
+    private static RecountDeadlines RecountCommand(string reason) => new(reason) { By = Actor.Clock };
 
     /// <returns>whether no case has failed</returns>
     private async Task<bool> RecountAllAsync(IEnumerable<CaseId> cases, RecountDeadlines recount, Round round)
@@ -196,7 +196,7 @@ public sealed class Recounts(
 
     private sealed class Round(CancellationToken cancel)
     {
-        private const int MaxNamed = 10;
+        private const int MaxCasesInMessage = 10;
 
         public CancellationToken Cancel => cancel;
         public int Recounted { get; set; }
@@ -206,7 +206,7 @@ public sealed class Recounts(
         {
             if (Failed.Count == 0)
                 return;
-            var named = string.Join(", ", Failed.Take(MaxNamed));
+            var named = string.Join(", ", Failed.Take(MaxCasesInMessage));
             throw new InvalidOperationException(
                 $"Cases whose deadlines could not be recalculated ({Failed.Count}): {named}"
             );

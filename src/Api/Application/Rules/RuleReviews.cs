@@ -56,8 +56,8 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
             .. from item in OverrideKinds.All.Where(kind => kind.HasBasis).SelectMany(context.All)
             let outdated = OutdatedOf(item, context)
             where outdated is not null
-            let words = item.Kind.Words(item.Key, outdated.Held.Content, context).In(language)
-            let value = new ValueToReviewView(item.Kind.Id, item.Key, words, outdated.Held.Basis!.Citation)
+            let description = item.Kind.DescribeContent(item.Key, outdated.Held.Content, context).In(language)
+            let value = new ValueToReviewView(item.Kind.Id, item.Key, description, outdated.Held.Basis!.Citation)
             group value by outdated.InForce into values
             orderby values.Count() descending
             select new RuleReviewView(values.Key.AsBasis(null).ToString(), [.. values]),
@@ -69,7 +69,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
     {
         var current = referenceData.Current;
         return current.Rules.TryAt(rule, clock.Today, out var value, current.Province)
-            ? current.Rules.Regulations.Replacing(value.Basis, clock.Today)?.AsBasis(null).ToString()
+            ? current.Rules.Regulations.FindReplacement(value.Basis, clock.Today)?.AsBasis(null).ToString()
             : null;
     }
 
@@ -102,13 +102,13 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
                 entries.Add(Confirmation(outdated, value.Article, context.Layer.Last + 1 + entries.Count, viewer));
         }
 
-        var refusal = entries.Count == 0 ? null : await overrides.AddAsync(viewer, entries, seen: null, cancel);
+        var refusal = entries.Count == 0 ? null : await overrides.AddAsync(viewer, entries, lastSeenEntry: null, cancel);
         return refusal is null ? new ValuesConfirmed(entries.Count) : refusal;
     }
 
     private static Outdated? OutdatedOf(OverridableItem item, OverrideContext context) =>
         item.On(context.Today) is { } period
-        && context.Rules.Regulations.Replacing(period.Basis, context.Today) is { } inForce
+        && context.Rules.Regulations.FindReplacement(period.Basis, context.Today) is { } inForce
             ? new(item, period, inForce)
             : null;
 

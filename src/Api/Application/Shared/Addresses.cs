@@ -11,7 +11,7 @@ public static class Addresses
             ? address
             : "/work";
 
-    public static string With(string path, params (string Name, string? Value)[] parameters)
+    public static string WithQuery(string path, params (string Name, string? Value)[] parameters)
     {
         var pairs = parameters
             .Where(parameter => !string.IsNullOrEmpty(parameter.Value))

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Shared;
 [Singleton]
 public sealed class FictionNote(DemoMode? demo = null)
 {
-    private static readonly Text Words = new(
+    private static readonly Text NoteText = new(
         "Bản dùng thử: tên và số liệu đều là hư cấu.",
         "Demo: all names and figures are fictional."
     );
@@ -18,8 +18,8 @@ public sealed class FictionNote(DemoMode? demo = null)
     {
         if (!isShown)
             return paper;
-        return paper with { Footer = string.IsNullOrEmpty(paper.Footer) ? Words.Vi : $"{paper.Footer} – {Words.Vi}" };
+        return paper with { Footer = string.IsNullOrEmpty(paper.Footer) ? NoteText.Vi : $"{paper.Footer} – {NoteText.Vi}" };
     }
 
-    public string AddTo(string footer, Language language) => isShown ? $"{footer} {Words.In(language)}" : footer;
+    public string AddTo(string footer, Language language) => isShown ? $"{footer} {NoteText.In(language)}" : footer;
 }

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Shared;
 public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : BackgroundWork
 {
     private const int FirstRetrySeconds = 2;
-    private const int LastRetrySeconds = 30;
+    private const int MaxRetrySeconds = 30;
 
     // holds at most one signal, because one round serves all earlier signals
     private readonly Channel<bool> wakeUps = Channel.CreateBounded<bool>(1);
@@ -41,17 +41,17 @@ public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : B
             catch (Exception fault) when (fault is not OperationCanceledException || !stopping.IsCancellationRequested)
 #pragma warning restore CA1031
             {
-                retrySeconds = Math.Clamp(2 * retrySeconds, FirstRetrySeconds, LastRetrySeconds);
+                retrySeconds = Math.Clamp(2 * retrySeconds, FirstRetrySeconds, MaxRetrySeconds);
                 wait = TimeSpan.FromSeconds(retrySeconds);
                 log.LogError(fault, "{Work} failed. Retrying in {Seconds} s.", name, retrySeconds);
             }
         }
     }
 
-    private async Task WaitAsync(TimeSpan longest, CancellationToken stopping)
+    private async Task WaitAsync(TimeSpan timeout, CancellationToken stopping)
     {
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        waiting.CancelAfter(longest);
+        waiting.CancelAfter(timeout);
         Task wakeUp = wakeUps.Reader.ReadAsync(waiting.Token).AsTask();
         await wakeUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         stopping.ThrowIfCancellationRequested();

@@ -10,7 +10,7 @@ public sealed class SearchWords(string? typed)
 {
     public const int MaxWords = 12;
 
-    private readonly string[] words = [.. Split(Salutation.Without(TextFolding.Fold(typed))).Take(MaxWords)];
+    private readonly string[] words = [.. Split(Salutation.Strip(TextFolding.Fold(typed))).Take(MaxWords)];
 
     public bool IsEmpty => words.Length == 0;
 

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Shared;
 public abstract class WebhookTarget
 {
     private const string SecretPrefix = "whsec_";
-    private const int LeastSecretBytes = 24;
+    private const int MinSecretBytes = 24;
 
     public string? Url { get; set; }
     public string? Secret { get; set; }
@@ -62,7 +62,7 @@ public abstract class WebhookTarget
         )
             yield return $"{section}:Url must begin with https://, or with http:// for a receiver on this machine.";
         if (!IsSecret(Secret))
-            yield return $"{section}:Secret must be {SecretPrefix} followed by at least {LeastSecretBytes} random bytes in Base64.";
+            yield return $"{section}:Secret must be {SecretPrefix} followed by at least {MinSecretBytes} random bytes in Base64.";
         if (!string.IsNullOrEmpty(OldSecret) && !IsSecret(OldSecret))
             yield return $"{section}:OldSecret must be the previous value of {section}:Secret, or empty.";
         if (Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromMinutes(1))
@@ -72,5 +72,5 @@ public abstract class WebhookTarget
     private static bool IsSecret(string? text) =>
         text?.StartsWith(SecretPrefix, StringComparison.Ordinal) == true
         && Base64.IsValid(text.AsSpan(SecretPrefix.Length), out var bytes)
-        && bytes >= LeastSecretBytes;
+        && bytes >= MinSecretBytes;
 }

@@ -5,6 +5,6 @@ internal static class Weeks
     public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
 
     /// <summary>The first working day from next Monday on. At Tết a whole week may have none.</summary>
-    public static DateOnly NextStart(DateOnly today, Func<DateOnly, bool> isWorked) =>
-        Enumerable.InfiniteSequence(start: 7, step: 1).Select(MondayOf(today).AddDays).First(isWorked);
+    public static DateOnly FirstWorkingDayFromNextWeek(DateOnly today, Func<DateOnly, bool> isWorkingDay) =>
+        Enumerable.InfiniteSequence(start: 7, step: 1).Select(MondayOf(today).AddDays).First(isWorkingDay);
 }

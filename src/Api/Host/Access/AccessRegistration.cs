@@ -82,7 +82,7 @@ internal static class AccessRegistration
                 options.Events.OnRedirectToAccessDenied = context =>
                     RedirectOrSetStatus(context, StatusCodes.Status403Forbidden);
             })
-            .AddProceduresBearer(TokenKey)
+            .AddProceduresBearer(LoadTokenKey)
             .AddScheme<AuthenticationSchemeOptions, ServiceTokenHandler>(Policies.Service, null)
             .AddProceduresOpenIdConnect(configuration);
         return services;
@@ -115,14 +115,14 @@ internal static class AccessRegistration
             return Policies.Service;
         var usesCookie =
             http.Request.Headers.Authorization.Count == 0 && http.Request.Cookies.ContainsKey(SessionCookie);
-        return http.IsCall() && !usesCookie
+        return http.IsProgramCall() && !usesCookie
             ? BearerRegistration.Scheme
             : CookieAuthenticationDefaults.AuthenticationScheme;
     }
 
     private static Task RedirectOrSetStatus(RedirectContext<CookieAuthenticationOptions> context, int status)
     {
-        if (context.HttpContext.IsCall())
+        if (context.HttpContext.IsProgramCall())
             context.Response.StatusCode = status;
         else if (status == StatusCodes.Status401Unauthorized && IsDemoHomePage(context.HttpContext))
             context.Response.Redirect(DemoAddresses.StartPage + context.Request.QueryString);
@@ -149,7 +149,7 @@ internal static class AccessRegistration
     }
 
     /// <summary>Returns the key that all nodes share. It is generated once and stored. A configured key takes precedence.</summary>
-    private static AccessTokenKey TokenKey(IServiceProvider provider)
+    private static AccessTokenKey LoadTokenKey(IServiceProvider provider)
     {
         if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured)
             return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));

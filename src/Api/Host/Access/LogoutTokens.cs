@@ -12,7 +12,7 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
     /// <summary>The specification only recommends its own type, so a token may also have the general one, or none.</summary>
-    private static readonly string[] Types = ["logout+jwt", "application/logout+jwt", "JWT", ""];
+    private static readonly string[] AllowedTypes = ["logout+jwt", "application/logout+jwt", "JWT", ""];
 
     private readonly JsonWebTokenHandler handler = new();
 
@@ -21,14 +21,14 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
     {
         // signature, algorithm, issuer, audience and expiry follow the rules of an id_token
         var provider = options.Get(ProviderSignIn.Scheme);
-        var rules = provider.TokenValidationParameters.Clone();
-        rules.ConfigurationManager = (BaseConfigurationManager)provider.ConfigurationManager!;
-        var result = await handler.ValidateTokenAsync(text, rules);
+        var parameters = provider.TokenValidationParameters.Clone();
+        parameters.ConfigurationManager = (BaseConfigurationManager)provider.ConfigurationManager!;
+        var result = await handler.ValidateTokenAsync(text, parameters);
         if (!result.IsValid)
             return (null, FaultOf(result.Exception));
 
         var token = (JsonWebToken)result.SecurityToken;
-        if (FaultOfContent(token, latestIssue: time.GetUtcNow().UtcDateTime + rules.ClockSkew) is { } fault)
+        if (FaultOfContent(token, latestIssue: time.GetUtcNow().UtcDateTime + parameters.ClockSkew) is { } fault)
             return (null, fault);
         var logout = ProviderLogout.From(token);
         return logout is { Subject: null, Session: null } ? (null, "it has neither sub nor sid") : (logout, null);
@@ -48,7 +48,7 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
 
     private static string? FaultOfContent(JsonWebToken token, DateTime latestIssue)
     {
-        if (!Types.Contains(token.Typ, StringComparer.OrdinalIgnoreCase))
+        if (!AllowedTypes.Contains(token.Typ, StringComparer.OrdinalIgnoreCase))
             return "it has the wrong type";
         if (!HasLogoutEvent(token))
             return "it has no logout event";

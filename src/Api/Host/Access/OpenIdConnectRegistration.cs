@@ -36,17 +36,17 @@ internal static class OpenIdConnectRegistration
     {
         if (!configuration.NamesIdentityProvider())
             return builder;
-        var authority = Authority(configuration);
-        var client = Required(configuration, "ClientId");
-        var secret = Required(configuration, "ClientSecret");
+        var authority = ReadAuthority(configuration);
+        var client = ReadRequired(configuration, "ClientId");
+        var secret = ReadRequired(configuration, "ClientSecret");
         builder.Services.AddScoped<ProviderSignInEvents>();
         builder.Services.AddSingleton<LogoutTokens>();
         // The package would log the provider's error text, which may name a person. Our events class logs each failure.
         builder.Services.AddLogging(logging => logging.AddFilter(typeof(OpenIdConnectHandler).FullName, LogLevel.None));
         return builder
-            .AddCookie(ProviderSignIn.Linking, options =>
+            .AddCookie(ProviderSignIn.LinkingScheme, options =>
             {
-                options.Cookie.Name = ProviderSignIn.Linking;
+                options.Cookie.Name = ProviderSignIn.LinkingScheme;
                 options.Cookie.Path = "/sign-in";
                 options.Cookie.SameSite = SameSiteMode.Lax;
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
@@ -82,7 +82,7 @@ internal static class OpenIdConnectRegistration
             });
     }
 
-    private static Uri Authority(IConfiguration configuration)
+    private static Uri ReadAuthority(IConfiguration configuration)
     {
         var configured = configuration["OpenIdConnect:Authority"]!.Trim();
         return
@@ -95,7 +95,7 @@ internal static class OpenIdConnectRegistration
             );
     }
 
-    private static string Required(IConfiguration configuration, string name) =>
+    private static string ReadRequired(IConfiguration configuration, string name) =>
         configuration[$"OpenIdConnect:{name}"] is { } value && !string.IsNullOrWhiteSpace(value)
             ? value
             : throw new ConfigurationFaultException(

@@ -15,7 +15,7 @@ internal sealed record ProviderLogout(string Issuer, string? Subject, string? Se
         );
 
     /// <summary>Whether it ends the session that began with this id_token.</summary>
-    public bool Ends(string idToken)
+    public bool EndsSession(string idToken)
     {
         var signIn = new JsonWebToken(idToken);
         var isOfAnotherPerson = Subject is not null && Subject != signIn.Subject;

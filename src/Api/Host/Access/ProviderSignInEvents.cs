@@ -120,10 +120,10 @@ internal sealed class ProviderSignInEvents(
         var token = context.SecurityToken;
         var name = context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name);
         var session = await sessions.BeginWithoutAccountAsync(context.HttpContext.Origin(), idToken);
-        var newcomer = new UnlinkedIdentity(token.Issuer, token.Subject, name, session.Id);
-        await context.HttpContext.SignInAsync(ProviderSignIn.Linking, newcomer.Principal);
+        var unlinked = new UnlinkedIdentity(token.Issuer, token.Subject, name, session.Id);
+        await context.HttpContext.SignInAsync(ProviderSignIn.LinkingScheme, unlinked.Principal);
         context.HandleResponse();
-        context.Response.Redirect(Addresses.With("/sign-in/link", ("to", context.Properties!.RedirectUri)));
+        context.Response.Redirect(Addresses.WithQuery("/sign-in/link", ("to", context.Properties!.RedirectUri)));
     }
 
     /// <summary>Computes the provider's sign-out URL, or null if it has none. The caller does the redirect.</summary>
@@ -150,7 +150,7 @@ internal sealed class ProviderSignInEvents(
         if (refusals.TryReserveLine())
             Log(context.Failure);
         context.Response.Redirect(
-            Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", context.Properties?.RedirectUri))
+            Addresses.WithQuery("/sign-in", ("failed", "identity-provider"), ("to", context.Properties?.RedirectUri))
         );
         context.HandleResponse();
         return Task.CompletedTask;

@@ -166,8 +166,8 @@ internal sealed class DemoActor(
                 data.Remove(field.Id);
             if (field.Id == step.Deadline?.BreachReason && offer.Late is not null)
                 data[field.Id] = OverdueReason;
-            if (DemoTexts.Find(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
-                data[field.Id] = words;
+            if (DemoTexts.Find(field, @case) is { } demoText && (data.ContainsKey(field.Id) || field.Id == "workplace"))
+                data[field.Id] = demoText;
             if (field.Id == "birthDate" && @case.Subject.Facts.BirthDate is { } born)
                 data[field.Id] = born.ToIso();
             if (field.Id == "sex" && data.ContainsKey(field.Id))

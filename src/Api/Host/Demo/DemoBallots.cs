@@ -19,7 +19,7 @@ internal static class DemoBallots
             Elect(counts, (int)data["valid"]!);
         if (@case.Subject.Person is not { } person)
             return;
-        var isExcellent = DemoScenario.Rates(@case.Organisation) && person.Value % OneExcellentIn == 0;
+        var isExcellent = DemoScenario.RatesMembers(@case.Organisation) && person.Value % OneExcellentIn == 0;
         var rating = isExcellent ? Excellent : Good;
         var (example, grade) =
             @case.Procedure == DemoScenario.Discipline ? (Expulsion, Reprimand) : (Excellent, rating);

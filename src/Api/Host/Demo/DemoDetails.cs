@@ -8,7 +8,7 @@ namespace Procedures.Api.Host.Demo;
 /// </summary>
 internal static class DemoDetails
 {
-    private const int Sets = 60;
+    private const int SetCount = 60;
 
     /// <summary>Members who were born before this year are retired.</summary>
     private const int FirstWorkingYear = 1964;
@@ -25,14 +25,14 @@ internal static class DemoDetails
         ("Buôn bán", "9/12", "Không", "Chưa học"),
     ];
 
-    private static readonly DetailValues[] Working = [.. Enumerable.Range(0, Sets).Select(Make)];
+    private static readonly DetailValues[] Working = [.. Enumerable.Range(0, SetCount).Select(Make)];
     private static readonly DetailValues[] Retired =
     [
         .. Working.Select(details => details.With(MemberDetails.Occupation, "Hưu trí")),
     ];
 
     public static DetailValues Build(int person, DateOnly birth) =>
-        (birth.Year < FirstWorkingYear ? Retired : Working)[DemoTree.Hash(person * 29) % Sets];
+        (birth.Year < FirstWorkingYear ? Retired : Working)[DemoTree.Hash(person * 29) % SetCount];
 
     private static DetailValues Make(int number)
     {

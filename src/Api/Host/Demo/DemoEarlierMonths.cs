@@ -20,7 +20,7 @@ internal sealed class DemoEarlierMonths(
     private const int MonthsOfCurve = 12;
 
     /// <summary>A cell has an overdue task at the end of this share of all months, as in the simulated ones.</summary>
-    private const int LatePercent = 55;
+    private const int OverduePercent = 55;
 
     public Task SaveAsync()
     {
@@ -42,15 +42,15 @@ internal sealed class DemoEarlierMonths(
     {
         var numbers = referenceData
             .Current.Directory.ChildrenAt(committee, clock.FirstDay)
-            .ToDictionary(WeekKeys.OfLateAt, child => LateAt(child, day));
-        numbers[WeekKeys.Late] = LateAt(committee, day);
+            .ToDictionary(WeekKeys.ForOverdueAt, child => OverdueCountAt(child, day));
+        numbers[WeekKeys.Late] = OverdueCountAt(committee, day);
         return new(day, numbers);
     }
 
-    private long LateAt(OrganisationId unit, DateOnly day) =>
+    private long OverdueCountAt(OrganisationId unit, DateOnly day) =>
         referenceData
             .Current.Directory.WithinAt(unit, clock.FirstDay)
-            .Count(within => IsCell(within) && DemoTree.Hash(within.Value * 31 + day.DayNumber) % 100 < LatePercent);
+            .Count(within => IsCell(within) && DemoTree.Hash(within.Value * 31 + day.DayNumber) % 100 < OverduePercent);
 
     private bool IsCell(OrganisationId unit) =>
         OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(unit, clock.FirstDay));

@@ -20,17 +20,17 @@ internal sealed class DemoEvents(
 )
 {
     // in working days before the demo's first day
-    private const int AbsenceRecorded = 5;
-    private const int FollowUpSent = 2;
+    private const int AbsenceDaysAgo = 5;
+    private const int FollowUpDaysAgo = 2;
 
     public const string FollowUpMessage = "Hồ sơ kết nạp đã quá hạn lấy ý kiến. Đề nghị đồng chí cho biết ngày xong.";
     public const string FollowUpAnswer = "Công đoàn phân xưởng bận vụ chè cuối năm, tuần sau mới họp được.";
 
     public async Task CreateDueAsync(int daysLeft, DateOnly firstDay)
     {
-        if (daysLeft <= AbsenceRecorded)
+        if (daysLeft <= AbsenceDaysAgo)
             await RecordAbsenceAsync(firstDay);
-        if (daysLeft <= FollowUpSent)
+        if (daysLeft <= FollowUpDaysAgo)
             await FollowUpOrAnswerAsync(firstDay);
     }
 
@@ -39,7 +39,7 @@ internal sealed class DemoEvents(
     {
         var directory = referenceData.Current.Directory;
         PersonId HolderAt(OrganisationId cell) =>
-            directory.Holders(Roles.CellSecretary, cell, firstDay.AddDays(-AbsenceRecorded)).First().Person;
+            directory.Holders(Roles.CellSecretary, cell, firstDay.AddDays(-AbsenceDaysAgo)).First().Person;
         var absentee = HolderAt(DemoAdmission.SisterCell);
         if (!directory.AbsencesOf(absentee).IsEmpty)
             return;

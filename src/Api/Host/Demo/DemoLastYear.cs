@@ -30,7 +30,7 @@ internal static class DemoLastYear
     }
 
     /// <summary>In a weak commune every third cell has stopped meeting. Elsewhere one cell in a thousand misses a month.</summary>
-    public static bool Meets(Organisation cell, int month)
+    public static bool HoldsMeeting(Organisation cell, int month)
     {
         if (WeakCommunes.Contains(cell.Code.Split('.')[1]))
             return cell.Id.Value % 3 != 0;

@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Demo;
 /// </summary>
 internal static class DemoNames
 {
-    private const int Draws = 3_000;
+    private const int MaxDraws = 3_000;
 
     /// <summary>With this seed, no two people of the small province share a name by chance.</summary>
     private const int Seed = 60_042;
@@ -61,7 +61,7 @@ internal static class DemoNames
     private static string[] Draw(params string[] parts)
     {
         var choices = parts.Select(part => part.Split(',')).ToArray();
-        var draws = Math.Min(Draws, 4 * choices.Aggregate(1, (count, words) => count * words.Length));
+        var draws = Math.Min(MaxDraws, 4 * choices.Aggregate(1, (count, words) => count * words.Length));
         return [.. Enumerable.Range(1, draws).Select(draw => NameOf(draw, choices)).Distinct()];
     }
 

@@ -15,13 +15,13 @@ internal sealed class DemoOfficials(
     ReferenceDataCache referenceData,
     ViewContexts views,
     DemoActor actor,
-    DemoScenarios stories,
+    DemoScenarios scenarios,
     DemoEvents events,
     DemoMode demo
 )
 {
     // this many working days before the first day, the province begins a campaign that is still running on that day
-    private const int CampaignOpened = 12;
+    private const int CampaignOpenedDaysAgo = 12;
     private const string CampaignProcedure = "dissemination";
 
     // the days that an official takes for a step; one in seven is slow
@@ -51,7 +51,7 @@ internal sealed class DemoOfficials(
         )
             await actor.OpenAsync(Roles.CellSecretary, admission.Request(firstDay));
         // in the whole province this campaign would have 5,346 cases
-        if (daysLeft == CampaignOpened && !demo.Full && open.All(@case => @case.Procedure != CampaignProcedure))
+        if (daysLeft == CampaignOpenedDaysAgo && !demo.Full && open.All(@case => @case.Procedure != CampaignProcedure))
             await actor.OpenAsync(
                 Roles.PropagandaOfficer,
                 new(CampaignProcedure, DemoProvince.Province.Value, null, null)
@@ -65,14 +65,14 @@ internal sealed class DemoOfficials(
                 if (await CompleteAsync(@case, item, plan, day))
                     break;
         }
-        await stories.PlayAsync(daysLeft, allCases, cancel);
+        await scenarios.PlayAsync(daysLeft, allCases, cancel);
     }
 
     /// <summary>
     /// Plays the scenarios on the first morning too, because a hearing must be on the same date as its pending vote.
     /// </summary>
     public async Task BeginFirstDayAsync(CancellationToken cancel) =>
-        await stories.PlayAsync(daysLeft: 0, await cases.AllIncludingClosedAsync(cancel), cancel);
+        await scenarios.PlayAsync(daysLeft: 0, await cases.AllIncludingClosedAsync(cancel), cancel);
 
     /// <summary>
     /// Returns the running cases that belong to no scenario. Most are unchanged since the day before, and are not read

@@ -26,9 +26,9 @@ internal sealed class DemoOwnProcedure(
     public const string ViewName = "Tiền thăm hỏi đã duyệt";
 
     // in working days before the demo's first day
-    private const int FirstOpened = 46;
+    private const int FirstOpenedDaysAgo = 46;
     private const int DaysBetween = 3;
-    private const int ViewSaved = 1;
+    private const int ViewSavedDaysAgo = 1;
 
     private static readonly DemoDetour AlreadyVisited = new(
         "approve",
@@ -58,19 +58,19 @@ internal sealed class DemoOwnProcedure(
     /// <param name="daysLeft">working days until the demo's first day</param>
     public async Task PlayAsync(int daysLeft, CancellationToken cancel)
     {
-        if (daysLeft > FirstOpened)
+        if (daysLeft > FirstOpenedDaysAgo)
             return;
         if (referenceData.Current.Definitions.Latest(Id) is null)
             await PublishAsync(cancel);
 
-        var opened = (await cases.AllIncludingClosedAsync(cancel)).Count(@case => @case.Procedure == Id);
-        if (opened < Requests.Length && daysLeft <= FirstOpened - opened * DaysBetween)
-            await actor.OpenAsync(Roles.CellSecretary, new(Id, Requests[opened].Cell, null, null));
+        var openedCount = (await cases.AllIncludingClosedAsync(cancel)).Count(@case => @case.Procedure == Id);
+        if (openedCount < Requests.Length && daysLeft <= FirstOpenedDaysAgo - openedCount * DaysBetween)
+            await actor.OpenAsync(Roles.CellSecretary, new(Id, Requests[openedCount].Cell, null, null));
         var running = await cases.ListForProcedureAsync(Id, cancel);
         foreach (var cell in running.Select(@case => @case.Organisation).Distinct())
         foreach (var @case in (await cases.StatesAsync(await cases.RunningAtAsync(Id, cell), cancel)).Values)
-            await ProcessAsync(@case, opened);
-        if (daysLeft <= ViewSaved)
+            await ProcessAsync(@case, openedCount);
+        if (daysLeft <= ViewSavedDaysAgo)
             await SaveViewAsync(cancel);
     }
 
@@ -104,8 +104,8 @@ internal sealed class DemoOwnProcedure(
             await actor.CompleteAsync(@case, item, detour: null, answers);
             return;
         }
-        var asked = sent.Data.GetProperty("amount").GetDecimal();
-        var request = Requests.First(planned => planned.Cell == @case.Organisation.Value && planned.Amount == asked);
+        var requestedAmount = sent.Data.GetProperty("amount").GetDecimal();
+        var request = Requests.First(planned => planned.Cell == @case.Organisation.Value && planned.Amount == requestedAmount);
         if (item.OpenedOn.AddDays(request.Days) <= clock.Today)
             await actor.CompleteAsync(@case, item, request.IsRefused ? AlreadyVisited : null);
     }

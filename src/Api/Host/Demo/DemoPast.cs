@@ -44,16 +44,16 @@ internal sealed class DemoPast(
     public DateOnly From => clock.FirstDay.AddDays(-Days) is var day && day > DemoTree.Founded ? day : DemoTree.Founded;
 
     /// <summary>Simulates the days from the last day reached to the day before the demo's first day.</summary>
-    /// <param name="reached">called at the start of each day</param>
+    /// <param name="onDayStarted">called at the start of each day</param>
     /// <param name="withJobs">false: only the deadlines pass. The daily jobs of a whole province would take minutes</param>
-    public async Task SimulateAsync(Action<DateOnly> reached, bool withJobs, CancellationToken cancel)
+    public async Task SimulateAsync(Action<DateOnly> onDayStarted, bool withJobs, CancellationToken cancel)
     {
         var firstDay = clock.FirstDay;
         var lastReached = Dates.ParseIsoOrNull(await settings.GetAsync(Setting, cancel));
         database.SkipDiskFlush(true);
         for (var day = lastReached ?? From; day < firstDay; day = day.AddDays(1))
         {
-            reached(day);
+            onDayStarted(day);
             // an interrupted day is repeated from its evening, so that new entries come after those already written
             clock.Backdate(Instant.StartOf(day) + (day == lastReached ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToIso(), cancel);

@@ -39,12 +39,12 @@ internal static partial class DemoPlaceholders
             if (value is JsonArray rows)
                 foreach (var row in rows.OfType<JsonObject>())
                     Replace(row, @case);
-            else if (Placeholder().IsMatch($"{value}") && WordsFor(field, values, @case) is { } words)
-                values[field] = words;
+            else if (Placeholder().IsMatch($"{value}") && ReplacementFor(field, values, @case) is { } replacement)
+                values[field] = replacement;
         }
     }
 
-    public static string? WordsFor(string field, JsonObject row, CaseState @case) =>
+    public static string? ReplacementFor(string field, JsonObject row, CaseState @case) =>
         field == "fullName"
             ? DemoPeople.NameOfParent(@case.Subject.Name, isMother: $"{row["relation"]}" == "mother")
             : ByField.GetValueOrDefault(field);

@@ -11,7 +11,7 @@ internal sealed class DemoPosts
 {
     /// <summary>The first members of each cell are its secretary, deputy, teller and helper. The later ones may sit in a committee.</summary>
     internal const int HelperIndex = 3;
-    private const int FirstFree = 4;
+    private const int FirstFreeIndex = 4;
 
     private static readonly DateOnly From = new(2025, 7, 1);
 
@@ -92,7 +92,7 @@ internal sealed class DemoPosts
     private readonly List<Position> positions = [];
     private readonly List<BodyMember> bodyMembers = [];
     private readonly List<DemoAccount> accounts = [];
-    private readonly Dictionary<OrganisationId, int> firstFree = [];
+    private readonly Dictionary<OrganisationId, int> nextFreeIndexByCell = [];
 
     public IReadOnlyList<Position> Positions => positions;
     public IReadOnlyList<BodyMember> BodyMembers => bodyMembers;
@@ -208,10 +208,10 @@ internal sealed class DemoPosts
             found = false;
             foreach (var cell in cellsBelow)
             {
-                var free = firstFree.GetValueOrDefault(cell.Id, FirstFree);
+                var free = nextFreeIndexByCell.GetValueOrDefault(cell.Id, FirstFreeIndex);
                 if (free >= cell.FullMembers || cell.Id == DemoProvince.OneAccountCell)
                     continue;
-                firstFree[cell.Id] = free + 1;
+                nextFreeIndexByCell[cell.Id] = free + 1;
                 found = true;
                 yield return cell.FirstPerson + free;
             }

@@ -48,7 +48,7 @@ internal static class DemoRegister
             ? DemoRatings.Build(province.Members(), years: 1)
             : DemoRatings.Build(province.Members());
         return ratings.Where(rating =>
-            rating.Record.From.Year != DemoRatings.LastYear || !DemoScenario.Rates(rating.Member.Cell)
+            rating.Record.From.Year != DemoRatings.LastYear || !DemoScenario.RatesMembers(rating.Member.Cell)
         );
     }
 }

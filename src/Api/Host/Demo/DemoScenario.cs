@@ -28,9 +28,9 @@ internal sealed record DemoScenario(string Procedure, OrganisationId Organisatio
     /// <summary>The step at which a committee decides on ratings. A grassroots cell decides for itself.</summary>
     public static readonly (string Procedure, string Step) VoteOnRatings = (Rating, "decision-vote");
 
-    private static readonly OrganisationId VotingCell = new(21);
+    private static readonly OrganisationId CongressCell = new(21);
     private static readonly OrganisationId RatingCell = new(18);
-    private static readonly OrganisationId JudgingCell = new(16);
+    private static readonly OrganisationId DisciplineCell = new(16);
 
     public DemoSubject About { get; init; }
 
@@ -43,7 +43,7 @@ internal sealed record DemoScenario(string Procedure, OrganisationId Organisatio
     public static IReadOnlyList<DemoScenario> All { get; } =
     [
         new(Congress, new(35), Roles.OrganisationOfficer, OpenedDaysAgo: 52) { MeetingDaysAgo = 20 },
-        new(Congress, VotingCell, Roles.OrganisationOfficer, OpenedDaysAgo: 35)
+        new(Congress, CongressCell, Roles.OrganisationOfficer, OpenedDaysAgo: 35)
         {
             MeetingDaysAgo = 1,
             WaitingStep = ("elect-committee", Steps.Election.Ballot),
@@ -61,7 +61,7 @@ internal sealed record DemoScenario(string Procedure, OrganisationId Organisatio
         {
             About = DemoSubject.OneMember,
         },
-        new(Discipline, JudgingCell, Roles.CellSecretary, OpenedDaysAgo: 6)
+        new(Discipline, DisciplineCell, Roles.CellSecretary, OpenedDaysAgo: 6)
         {
             About = DemoSubject.OneMember,
             MeetingDaysAgo = 0,
@@ -74,17 +74,17 @@ internal sealed record DemoScenario(string Procedure, OrganisationId Organisatio
     public static IReadOnlyList<DemoShowcase> Showcases { get; } =
     [
         new(DemoDoor.Admission, DemoAdmission.Procedure, DemoAdmission.Featured.Cell, DemoAdmission.Featured.Applicant),
-        new(DemoDoor.Congress, Congress, VotingCell),
+        new(DemoDoor.Congress, Congress, CongressCell),
         new(DemoDoor.Rating, Rating, RatingCell),
-        new(DemoDoor.Discipline, Discipline, JudgingCell),
+        new(DemoDoor.Discipline, Discipline, DisciplineCell),
     ];
 
     public static DemoScenario? Find(string procedure, OrganisationId organisation) =>
-        All.FirstOrDefault(story => story.Procedure == procedure && story.Organisation == organisation);
+        All.FirstOrDefault(scenario => scenario.Procedure == procedure && scenario.Organisation == organisation);
 
     /// <summary>Such a cell holds its first congress in the demo, so the register begins without one.</summary>
     public static bool HoldsCongress(OrganisationId cell) => Find(Congress, cell) is not null;
 
     /// <summary>Such a cell rates its members in the demo, so the register begins without their last rating.</summary>
-    public static bool Rates(OrganisationId cell) => Find(Rating, cell) is not null;
+    public static bool RatesMembers(OrganisationId cell) => Find(Rating, cell) is not null;
 }

@@ -30,73 +30,73 @@ internal sealed class DemoScenarios(
     public async Task PlayAsync(int daysLeft, IReadOnlyList<KnownCase> allCases, CancellationToken cancel)
     {
         await ownProcedure.PlayAsync(daysLeft, cancel);
-        foreach (var story in DemoScenario.All.Where(story => story.OpenedDaysAgo >= daysLeft))
+        foreach (var scenario in DemoScenario.All.Where(scenario => scenario.OpenedDaysAgo >= daysLeft))
         {
-            var storyCases = allCases
-                .Where(@case => DemoScenario.Find(@case.Procedure, @case.Organisation) == story)
+            var scenarioCases = allCases
+                .Where(@case => DemoScenario.Find(@case.Procedure, @case.Organisation) == scenario)
                 .ToArray();
             if (
-                storyCases.Length > 0
-                && story.OpenedDaysAgo > daysLeft
-                && storyCases.All(@case => @case.RunningVersion is null)
+                scenarioCases.Length > 0
+                && scenario.OpenedDaysAgo > daysLeft
+                && scenarioCases.All(@case => @case.RunningVersion is null)
             )
                 continue;
-            if (story.OpenedDaysAgo == daysLeft || storyCases.Length == 0)
-                await OpenAsync(story, storyCases);
-            foreach (var id in await cases.RunningAtAsync(story.Procedure, story.Organisation))
-                await ProcessAsync(story, id, daysLeft, cancel);
+            if (scenario.OpenedDaysAgo == daysLeft || scenarioCases.Length == 0)
+                await OpenAsync(scenario, scenarioCases);
+            foreach (var id in await cases.RunningAtAsync(scenario.Procedure, scenario.Organisation))
+                await ProcessAsync(scenario, id, daysLeft, cancel);
         }
     }
 
-    private async Task OpenAsync(DemoScenario story, KnownCase[] opened)
+    private async Task OpenAsync(DemoScenario scenario, KnownCase[] opened)
     {
-        if (referenceData.Current.Definitions.Latest(story.Procedure) is null)
+        if (referenceData.Current.Definitions.Latest(scenario.Procedure) is null)
         {
             var administrator = ActingUser.From(actor.Holder(Roles.Administrator, DemoProvince.Province));
             actor.LogIfRefused(
-                await switches.SwitchOnAsync(administrator, [story.Procedure], SwitchOrder, clock.Today),
-                story.Procedure
+                await switches.SwitchOnAsync(administrator, [scenario.Procedure], SwitchOrder, clock.Today),
+                scenario.Procedure
             );
         }
         // a host that was stopped on this day may have opened some of the cases already
-        foreach (var subject in SubjectsOf(story).Skip(opened.Length))
-            await actor.OpenAsync(story.Opener, new(story.Procedure, story.Organisation.Value, subject, null));
+        foreach (var subject in SubjectsOf(scenario).Skip(opened.Length))
+            await actor.OpenAsync(scenario.Opener, new(scenario.Procedure, scenario.Organisation.Value, subject, null));
     }
 
-    private static IEnumerable<SubjectRequest?> SubjectsOf(DemoScenario story)
+    private static IEnumerable<SubjectRequest?> SubjectsOf(DemoScenario scenario)
     {
-        if (story.About == DemoSubject.Organisation)
+        if (scenario.About == DemoSubject.Organisation)
             return [null];
         var members =
             from row in DemoProvince.Small().Members()
-            where row.Cell == story.Organisation && row.Record.State == MemberStates.Official
+            where row.Cell == scenario.Organisation && row.Record.State == MemberStates.Official
             select new SubjectRequest(Subject.Member, row.Person.Value, null, null);
-        return story.About == DemoSubject.OneMember ? members.TakeLast(1) : members;
+        return scenario.About == DemoSubject.OneMember ? members.TakeLast(1) : members;
     }
 
-    private async Task ProcessAsync(DemoScenario story, CaseId id, int daysLeft, CancellationToken cancel)
+    private async Task ProcessAsync(DemoScenario scenario, CaseId id, int daysLeft, CancellationToken cancel)
     {
         while (true)
         {
             var state = (await cases.StatesAsync([id], cancel))[id];
-            if (state.WorkItems.Values.FirstOrDefault(item => IsDue(story, state, item, daysLeft)) is not { } due)
+            if (state.WorkItems.Values.FirstOrDefault(item => IsDue(scenario, state, item, daysLeft)) is not { } due)
                 return;
-            var isVoteOnRatings = (story.Procedure, due.Step) == DemoScenario.VoteOnRatings;
+            var isVoteOnRatings = (scenario.Procedure, due.Step) == DemoScenario.VoteOnRatings;
             if (isVoteOnRatings && !await IsListReadyAsync(state, due, cancel))
                 return;
-            if (!await actor.CompleteAsync(state, due, detour: null, await AnswersAsync(story, state, due)))
+            if (!await actor.CompleteAsync(state, due, detour: null, await AnswersAsync(scenario, state, due)))
                 return;
         }
     }
 
     /// <summary>A step takes a day. The first step, a confirmation and a ballot follow at once.</summary>
-    private bool IsDue(DemoScenario story, CaseState state, WorkItem item, int daysLeft)
+    private bool IsDue(DemoScenario scenario, CaseState state, WorkItem item, int daysLeft)
     {
-        if (story.WaitingStep == (item.Step, item.Part))
+        if (scenario.WaitingStep == (item.Step, item.Part))
             return false;
         var step = views.Definition(state).Step(item.Step);
         var isHeld = step.IsHeldIn(item.Part);
-        if (isHeld && daysLeft > story.MeetingDaysAgo)
+        if (isHeld && daysLeft > scenario.MeetingDaysAgo)
             return false;
         return item.OpenedOn < clock.Today
             || state.Visits.IsEmpty
@@ -116,23 +116,23 @@ internal sealed class DemoScenarios(
         if (vote.OpenedOn == clock.Today)
             return false;
         var running = await cases.RunningAtAsync(DemoScenario.LeaderRating, rating.Organisation);
-        var ofLeaders = await cases.StatesAsync(running, cancel);
-        return ofLeaders.Values.All(leader => leader.Occasion?.Period?.Id != rating.Occasion?.Period?.Id);
+        var leaderRatings = await cases.StatesAsync(running, cancel);
+        return leaderRatings.Values.All(leader => leader.Occasion?.Period?.Id != rating.Occasion?.Period?.Id);
     }
 
     /// <summary>Returns the values to enter: the number of a shared list, the day of a meeting, and the votes that wait for an agenda.</summary>
-    private async Task<JsonObject> AnswersAsync(DemoScenario story, CaseState state, WorkItem item)
+    private async Task<JsonObject> AnswersAsync(DemoScenario scenario, CaseState state, WorkItem item)
     {
         var answers = new JsonObject();
         if (views.Definition(state).Step(item.Step).Issues is { List: true, NumberField: { } field })
         {
-            if (await NumberOfListAsync(story, item.Step) is { } number)
+            if (await NumberOfListAsync(scenario, item.Step) is { } number)
                 answers[field] = number;
             return answers;
         }
-        if (story is not { About: DemoSubject.Organisation, MeetingDaysAgo: { } meets } || !state.Visits.IsEmpty)
+        if (scenario is not { About: DemoSubject.Organisation, MeetingDaysAgo: { } meetingDaysAgo } || !state.Visits.IsEmpty)
             return answers;
-        answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meets):O}";
+        answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meetingDaysAgo):O}";
         var organiser = actor.Viewer(item.Assignees[0].Person);
         if (await sittings.WaitingAsync(organiser, state.Id, Language.Vietnamese) is { } waiting)
             answers[SittingFields.Items] = new JsonArray([
@@ -144,9 +144,9 @@ internal sealed class DemoScenarios(
     /// <summary>
     /// The number under which another case of the scenario has issued the list today; null if none has.
     /// </summary>
-    private async Task<string?> NumberOfListAsync(DemoScenario story, string step)
+    private async Task<string?> NumberOfListAsync(DemoScenario scenario, string step)
     {
-        var running = await cases.RunningAtAsync(story.Procedure, story.Organisation);
+        var running = await cases.RunningAtAsync(scenario.Procedure, scenario.Organisation);
         var states = await cases.StatesAsync(running, default);
         return states
             .Values.SelectMany(state => state.Papers)

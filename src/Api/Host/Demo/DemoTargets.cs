@@ -39,7 +39,7 @@ internal sealed class DemoTargets(
             group cell.Members by committee into sizes
             let target = Math.Max(1, sizes.Sum() * percent / 100)
             from targetYear in years
-            select FigureEntryStore.Adding(
+            select FigureEntryStore.BuildAddCall(
                 sizes.Key,
                 new(FigureEntry.Target, Figure.Admitted, targetYear, target, Source),
                 clock.Now,

@@ -84,8 +84,8 @@ internal static class DemoTexts
     {
         foreach (var row in rows.OfType<JsonObject>())
         foreach (var column in list.Fields)
-            if (row[column.Id]?.ToString() == Placeholder && Find(column, @case) is { } words)
-                row[column.Id] = words;
+            if (row[column.Id]?.ToString() == Placeholder && Find(column, @case) is { } text)
+                row[column.Id] = text;
     }
 
     public static string Conclusion(CaseState meeting) => Pick(Conclusions, meeting);
@@ -101,6 +101,6 @@ internal static class DemoTexts
         return $"Thôn {hamlet}, xã {DemoPlaces.MainCommune}";
     }
 
-    private static string Pick(string[] words, CaseState @case) =>
-        words[DemoTree.Hash(@case.Subject.Name.Sum(letter => letter)) % words.Length];
+    private static string Pick(string[] choices, CaseState @case) =>
+        choices[DemoTree.Hash(@case.Subject.Name.Sum(letter => letter)) % choices.Length];
 }

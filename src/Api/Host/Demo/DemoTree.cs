@@ -32,7 +32,7 @@ internal sealed class DemoTree
 
     private readonly List<Organisation> organisations = [];
     private readonly List<DemoCell> cells = [];
-    private readonly List<(Organisation Cell, int Weight)> unsized = [];
+    private readonly List<(Organisation Cell, int Weight)> cellsWithoutMembers = [];
     private int memberCount;
 
     public IReadOnlyList<Organisation> Organisations => organisations;
@@ -50,7 +50,7 @@ internal sealed class DemoTree
     {
         var tree = Small();
         tree.AddOtherOrganisations(times);
-        tree.ShareOutMembers(times * Members);
+        tree.DistributeMembers(times * Members);
         return tree;
     }
 
@@ -224,7 +224,7 @@ internal sealed class DemoTree
                     $"Grassroots Party Organisation {childNumber:00} of {parent.NameEn}"
                 );
                 for (var cell = 1; cell <= 6 + Hash(committee.Id.Value) % 13; cell++)
-                    SizeLater(AddUnsized(committee, cell, CellName(number, ++cellNumber)));
+                    SizeLater(AddCellWithoutMembers(committee, cell, CellName(number, ++cellNumber)));
             }
             for (var remaining = Share(grassrootsCells, i, direct); remaining > 0; remaining--)
                 SizeLater(AddGrassrootsCell(parent, ++childNumber, CellName(number, ++cellNumber)));
@@ -266,12 +266,12 @@ internal sealed class DemoTree
     }
 
     // Distributes the remaining members by weight. The running sum makes the total exact.
-    private void ShareOutMembers(int members)
+    private void DistributeMembers(int members)
     {
         long rest = members - memberCount,
-            weights = unsized.Sum(entry => (long)entry.Weight),
+            weights = cellsWithoutMembers.Sum(entry => (long)entry.Weight),
             sum = 0;
-        foreach (var (organisation, weight) in unsized)
+        foreach (var (organisation, weight) in cellsWithoutMembers)
         {
             var size = (int)((sum + weight) * rest / weights - sum * rest / weights);
             sum += weight;
@@ -281,7 +281,7 @@ internal sealed class DemoTree
         }
     }
 
-    private void SizeLater(Organisation cell) => unsized.Add((cell, Weight: 12 + Hash(organisations.Count) % 32));
+    private void SizeLater(Organisation cell) => cellsWithoutMembers.Add((cell, Weight: 12 + Hash(organisations.Count) % 32));
 
     private int CountOf(string type) => organisations.Count(organisation => HasType(organisation, type));
 
@@ -333,7 +333,7 @@ internal sealed class DemoTree
             OrganisationTypes.Cell
         );
 
-    private Organisation AddUnsized(Organisation parent, int number, Text name) =>
+    private Organisation AddCellWithoutMembers(Organisation parent, int number, Text name) =>
         Add(
             parent,
             HasType(parent, OrganisationTypes.SectionalCommittee)
@@ -345,7 +345,7 @@ internal sealed class DemoTree
         );
 
     private void AddSubordinateCell(Organisation parent, int number, Text name, int official, int probationary) =>
-        AddCell(AddUnsized(parent, number, name), official, probationary);
+        AddCell(AddCellWithoutMembers(parent, number, name), official, probationary);
 
     private void AddCell(Organisation organisation, int official, int probationary)
     {

@@ -16,7 +16,7 @@ namespace Procedures.Api.Host.Demo;
 /// </summary>
 internal sealed class StartingPage : IHttpApplication<HttpContext>, IAsyncDisposable
 {
-    private static readonly Dictionary<string, string> TypesOfFiles = new()
+    private static readonly Dictionary<string, string> ContentTypes = new()
     {
         ["/site.css"] = "text/css",
         ["/starting.js"] = "text/javascript",
@@ -66,7 +66,7 @@ internal sealed class StartingPage : IHttpApplication<HttpContext>, IAsyncDispos
         var path = context.Request.Path.ToString();
         SecurityHeaders.AddTo(response.Headers);
         response.Headers.CacheControl = "no-store";
-        if (TypesOfFiles.TryGetValue(path, out var type) && files.GetFileInfo(path) is { Exists: true } file)
+        if (ContentTypes.TryGetValue(path, out var type) && files.GetFileInfo(path) is { Exists: true } file)
         {
             response.ContentType = type;
             await response.SendFileAsync(file);

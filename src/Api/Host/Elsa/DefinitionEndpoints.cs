@@ -39,10 +39,10 @@ internal static class DefinitionEndpoints
             ResultOrNotFound(await commands.ByIdAsync(id), http)
         );
         definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionCommands commands) =>
-            Items((await commands.ManyAsync(version => ids.Contains(version.Id))).Select(Details))
+            Items((await commands.ListWhereAsync(version => ids.Contains(version.Id))).Select(Details))
         );
         definitions.MapGet("{definitionId}/versions", async (string definitionId, DefinitionCommands commands) =>
-            Items((await commands.ManyAsync(version => version.Procedure == definitionId)).Select(Summary))
+            Items((await commands.ListWhereAsync(version => version.Procedure == definitionId)).Select(Summary))
         );
         definitions.MapGet(
             "validation/is-name-unique",
@@ -74,17 +74,17 @@ internal static class DefinitionEndpoints
         definitions.MapPost(
             "{definitionId}/publish",
             async (string definitionId, Caller caller, DefinitionCommands commands) =>
-                Result(await commands.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
+                ToResponse(await commands.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
         );
         definitions.MapPost(
             "{definitionId}/retract",
             async (string definitionId, Caller caller, DefinitionCommands commands) =>
-                Result(await commands.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
+                ToResponse(await commands.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
         );
         definitions.MapPost(
             "{definitionId}/revert/{version:int}",
             async (string definitionId, int version, Caller caller, DefinitionCommands commands) =>
-                Result(
+                ToResponse(
                     await commands.RevertAsync(definitionId, candidate => candidate.Version == version, caller.Viewer),
                     caller.Http,
                     Summary
@@ -157,7 +157,7 @@ internal static class DefinitionEndpoints
             "export/workflow-definitions",
             async (BulkRequest request, DefinitionCommands commands, HttpContext http) =>
                 Archive(
-                    await commands.ManyAsync(version =>
+                    await commands.ListWhereAsync(version =>
                         request.Ids is { Length: > 0 } ids
                             ? ids.Contains(version.Id)
                             : version.IsLatest && request.DefinitionIds?.Contains(version.Procedure) == true
@@ -287,10 +287,10 @@ internal static class DefinitionEndpoints
             return ElsaProblems.Create(refusal, caller.Http);
         var notes = incoming.Notes();
         var idInFile = incoming.DefinitionId;
-        var result = await commands.ImportAsync(incoming, SeenRevision(caller.Http), overwrite, caller.Viewer);
-        return Result(result, caller.Http, stored =>
+        var result = await commands.ImportAsync(incoming, IfMatchRevision(caller.Http), overwrite, caller.Viewer);
+        return ToResponse(result, caller.Http, stored =>
         {
-            var answer = Details(stored);
+            var response = Details(stored);
             if (idInFile is { Length: > 0 } && idInFile != stored.Version.Procedure)
                 notes = notes.Insert(
                     0,
@@ -302,14 +302,14 @@ internal static class DefinitionEndpoints
                         )
                     )
                 );
-            answer["importNotes"] = new JsonArray([
+            response["importNotes"] = new JsonArray([
                 .. notes.Select(note => new JsonObject
                 {
                     ["node"] = note.Node,
                     ["text"] = new JsonObject { ["vi"] = note.Sentence.Vi, ["en"] = note.Sentence.En },
                 }),
             ]);
-            return answer;
+            return response;
         });
     }
 
@@ -342,7 +342,7 @@ internal static class DefinitionEndpoints
     private static ContentHttpResult Items(IEnumerable<JsonObject> items) =>
         Json(new JsonObject { ["items"] = new JsonArray([.. items]) });
 
-    private static IResult Result(
+    private static IResult ToResponse(
         DefinitionResult result,
         HttpContext http,
         Func<StoredDefinition, JsonObject>? shape = null
@@ -363,7 +363,7 @@ internal static class DefinitionEndpoints
         http.JsonOrNotModified(Descriptors.Activities, Descriptors.ETag);
 
     private static IResult ResultOrNotFound(StoredDefinition? found, HttpContext http) =>
-        found is null ? Problems.Create(Refusals.NotFound, http) : Result(new(found, null), http);
+        found is null ? Problems.Create(Refusals.NotFound, http) : ToResponse(new(found, null), http);
 
     internal static ContentHttpResult Json(JsonNode json) =>
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
@@ -371,13 +371,13 @@ internal static class DefinitionEndpoints
     /// <summary>Saves the workflow, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
     private static async Task<IResult> Save(Caller caller, DefinitionCommands commands)
     {
-        var request = await ReadAsync(caller.Http);
+        var request = await ReadSaveRequestAsync(caller.Http);
         if (request.IsRefused)
             return ElsaProblems.Create(request.Refusal, caller.Http);
         var (model, publish) = request.Value;
         if (!IncomingDefinition.TryRead(model, imported: false, out var incoming, out var refusal))
             return ElsaProblems.Create(refusal, caller.Http);
-        var saved = await commands.SaveAsync(incoming, SeenRevision(caller.Http), caller.Viewer);
+        var saved = await commands.SaveAsync(incoming, IfMatchRevision(caller.Http), caller.Viewer);
         if (saved.Stored is { } draft && publish)
         {
             saved = await commands.PublishAsync(draft.Version.Procedure, PublishReason, caller.Viewer);
@@ -385,7 +385,7 @@ internal static class DefinitionEndpoints
             if (saved.Stored is null)
                 caller.Http.Response.Headers.ETag = ETagOf(draft);
         }
-        return Result(saved, caller.Http, stored => new JsonObject
+        return ToResponse(saved, caller.Http, stored => new JsonObject
         {
             ["workflowDefinition"] = Details(stored),
             ["alreadyPublished"] = publish && saved.WasAlreadyDone,
@@ -395,7 +395,7 @@ internal static class DefinitionEndpoints
     }
 
     /// <summary>Reads the body {model, publish}. The model stays text, so that nothing in it is lost or duplicated.</summary>
-    private static async Task<Result<(string Model, bool Publish)>> ReadAsync(HttpContext http)
+    private static async Task<Result<(string Model, bool Publish)>> ReadSaveRequestAsync(HttpContext http)
     {
         if (await BodyOfAsync(http) is not { } body)
             return DefinitionRefusals.TooLarge;
@@ -421,7 +421,7 @@ internal static class DefinitionEndpoints
         IncomingDefinition.ReadBodyAsync(http.Request.Body, http.Request.ContentLength, http.RequestAborted);
 
     /// <summary>The revision in If-Match; null when the request names none.</summary>
-    internal static int? SeenRevision(HttpContext http) =>
+    internal static int? IfMatchRevision(HttpContext http) =>
         EntityTagHeaderValue.TryParse(http.Request.Headers.IfMatch.ToString(), out var tag)
         && int.TryParse(tag.Tag.AsSpan().Trim('"'), out var revision)
             ? revision

@@ -58,13 +58,13 @@ internal sealed class InstanceWatch(
     private readonly ConcurrentDictionary<CaseId, int> knownVersions = [];
 
     /// <summary>How many entries of each case the watchers were notified of. Entries that an outsider cannot see do not count.</summary>
-    private readonly ConcurrentDictionary<CaseId, int> notified = [];
+    private readonly ConcurrentDictionary<CaseId, int> notifiedEntryCounts = [];
 
     /// <summary>Adds a watcher and notifies it once, because a step may be committed between the page's read and its connection.</summary>
     public void Add(string connection, PersonId person, CaseId @case)
     {
         watchers[connection] = (person, @case);
-        notified[@case] = 0;
+        notifiedEntryCounts[@case] = 0;
         knownVersions[@case] = 0;
     }
 
@@ -76,7 +76,7 @@ internal sealed class InstanceWatch(
         )
             return;
         knownVersions.TryRemove(removed.Case, out _);
-        notified.TryRemove(removed.Case, out _);
+        notifiedEntryCounts.TryRemove(removed.Case, out _);
     }
 
     protected override async Task WorkAsync(CancellationToken stopping)
@@ -109,10 +109,10 @@ internal sealed class InstanceWatch(
     {
         if (
             await finder.FindAsync(id.ToString(), Outsider) is not { } instance
-            || notified.GetValueOrDefault(id) == instance.Entries
+            || notifiedEntryCounts.GetValueOrDefault(id) == instance.Entries
         )
             return;
-        notified[id] = instance.Entries;
+        notifiedEntryCounts[id] = instance.Entries;
         // remove the watchers whose administrator post has ended
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
         foreach (var (connection, entry) in watchers)

@@ -126,7 +126,7 @@ internal sealed class Instance
         nodeId == root
             ? [RecordOf(RootExecution, withDetails)]
             : executions
-                .Where(execution => nodeId is null || NodeOf(execution.Node) == nodeId)
+                .Where(execution => nodeId is null || NodeIdOf(execution.Node) == nodeId)
                 .Select(execution => RecordOf(execution, withDetails));
 
     public JsonObject? Record(string id) =>
@@ -137,11 +137,11 @@ internal sealed class Instance
     public IEnumerable<JsonObject> Stats(IReadOnlyCollection<string>? nodeIds) =>
         executions
             .GroupBy(execution => execution.Node)
-            .Where(group => nodeIds is not { Count: > 0 } || nodeIds.Contains(NodeOf(group.Key)))
+            .Where(group => nodeIds is not { Count: > 0 } || nodeIds.Contains(NodeIdOf(group.Key)))
             .Select(group => new JsonObject
             {
                 ["activityId"] = group.Key,
-                ["activityNodeId"] = NodeOf(group.Key),
+                ["activityNodeId"] = NodeIdOf(group.Key),
                 ["startedCount"] = group.Count(),
                 ["completedCount"] = group.Count(execution =>
                     execution.Status is Execution.Completed or Execution.Canceled
@@ -163,7 +163,7 @@ internal sealed class Instance
             []
         );
 
-    private string NodeOf(string step) => step.Length == 0 ? root : $"{root}:{step}";
+    private string NodeIdOf(string step) => step.Length == 0 ? root : $"{root}:{step}";
 
     private string TypeOf(string step) =>
         step.Length == 0
@@ -280,7 +280,7 @@ internal sealed class Instance
                 ["activityType"] = TypeOf(visit.Node),
                 ["activityTypeVersion"] = 1,
                 ["activityName"] = NameOf(visit.Node),
-                ["nodeId"] = NodeOf(visit.Node),
+                ["nodeId"] = NodeIdOf(visit.Node),
                 ["timestamp"] = at.ToString(),
                 ["sequence"] = journal.Count,
                 ["eventName"] = eventName,
@@ -298,7 +298,7 @@ internal sealed class Instance
             ["id"] = visit.Id,
             ["workflowInstanceId"] = Id,
             ["activityId"] = visit.Node.Length == 0 ? NodeIds.StepOf(root) : visit.Node,
-            ["activityNodeId"] = NodeOf(visit.Node),
+            ["activityNodeId"] = NodeIdOf(visit.Node),
             ["activityType"] = TypeOf(visit.Node),
             ["activityTypeVersion"] = 1,
             ["activityName"] = NameOf(visit.Node),
@@ -350,7 +350,7 @@ internal sealed class Instance
                         ["hash"] = "",
                         ["payload"] = null,
                         ["activityId"] = execution.Node,
-                        ["activityNodeId"] = NodeOf(execution.Node),
+                        ["activityNodeId"] = NodeIdOf(execution.Node),
                         ["activityInstanceId"] = execution.Id,
                         ["createdAt"] = execution.StartedAt.ToString(),
                         ["autoBurn"] = true,
@@ -365,7 +365,7 @@ internal sealed class Instance
                     .Select(execution => new JsonObject
                     {
                         ["activityId"] = execution.Node,
-                        ["activityNodeId"] = NodeOf(execution.Node),
+                        ["activityNodeId"] = NodeIdOf(execution.Node),
                         ["activityType"] = TypeOf(execution.Node),
                         ["message"] = $"Bước gặp trục trặc; lý do ghi trong hồ sơ {state.Number}.",
                         ["exception"] = null,
@@ -382,7 +382,7 @@ internal sealed class Instance
                     {
                         ["id"] = execution.Id,
                         ["parentContextId"] = execution.Node.Length == 0 ? null : $"{Id}.root",
-                        ["scheduledActivityNodeId"] = NodeOf(execution.Node),
+                        ["scheduledActivityNodeId"] = NodeIdOf(execution.Node),
                         ["ownerActivityNodeId"] = execution.Node.Length == 0 ? null : root,
                         ["properties"] = new JsonObject(),
                         ["metadata"] = new JsonObject(),

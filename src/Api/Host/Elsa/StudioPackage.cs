@@ -16,7 +16,7 @@ internal sealed partial class StudioPackage
         ("gzip", ".gz"),
         ("", ""),
     ];
-    private static readonly FileExtensionContentTypeProvider Types = new();
+    private static readonly FileExtensionContentTypeProvider ContentTypes = new();
 
     private readonly string folder;
     private readonly HashSet<string> files;
@@ -77,7 +77,7 @@ internal sealed partial class StudioPackage
             headers.ContentEncoding = coding;
         return TypedResults.PhysicalFile(
             Path.Combine(folder, path + extension),
-            Types.TryGetContentType(path, out var type) ? type : "application/octet-stream",
+            ContentTypes.TryGetContentType(path, out var type) ? type : "application/octet-stream",
             entityTag: new EntityTagHeaderValue($"\"{version}{extension}\"")
         );
     }

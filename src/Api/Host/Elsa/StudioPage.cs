@@ -22,7 +22,7 @@ internal static class StudioPage
     /// Studio needs WebAssembly, its own styles and two inline scripts.
     /// The scripts are allowed by their hashes, which belong to version 3.8.2.
     /// </summary>
-    private const string Policy =
+    private const string ContentSecurityPolicy =
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval' 'sha256-snlP1jz0gjwc5cTz9ErZcliXuCK63+Mmf68RRCeptgc=' 'sha256-vu6sQrKXQHR4Yn3FMMihA/9TxxfIXnCxKwvLrTPJ5ts='; "
         + "style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; worker-src 'self' blob:; connect-src 'self'; object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
@@ -92,7 +92,7 @@ internal static class StudioPage
     {
         var language = http.Language();
         string T(string vi, string en) => language == Language.English ? en : vi;
-        http.Response.Headers.ContentSecurityPolicy = Policy;
+        http.Response.Headers.ContentSecurityPolicy = ContentSecurityPolicy;
         http.Response.Headers.CacheControl = "no-store";
         var token = http.RequestServices.GetRequiredService<IAntiforgery>().GetAndStoreTokens(http).RequestToken!;
         string Link(string to, string label) =>

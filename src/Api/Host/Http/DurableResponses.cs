@@ -10,9 +10,9 @@ internal static class DurableResponses
 {
     /// <summary>Holds back the response to a write until the rows that it relies on are durable.</summary>
     public static TBuilder Confirmed<TBuilder>(this TBuilder routes)
-        where TBuilder : IEndpointConventionBuilder => routes.AddEndpointFilter(ConfirmAsync);
+        where TBuilder : IEndpointConventionBuilder => routes.AddEndpointFilter(WaitUntilDurableAsync);
 
-    private static async ValueTask<object?> ConfirmAsync(
+    private static async ValueTask<object?> WaitUntilDurableAsync(
         EndpointFilterInvocationContext call,
         EndpointFilterDelegate next
     )
@@ -21,6 +21,6 @@ internal static class DurableResponses
         if (HttpMethods.IsGet(http.Request.Method))
             return await next(call);
         var database = http.RequestServices.GetRequiredService<IDatabase>();
-        return await database.ConfirmedAsync(() => next(call).AsTask());
+        return await database.RunConfirmedAsync(() => next(call).AsTask());
     }
 }

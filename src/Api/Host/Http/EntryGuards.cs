@@ -22,17 +22,17 @@ internal static class EntryGuards
             {
                 if (http.Request.Path.StartsWithSegments("/health", StringComparison.Ordinal))
                     await next(http);
-                else if (!http.Request.IsHttps && !StaysOnThisMachine(http))
-                    await RefuseAsync(http, StatusCodes.Status403Forbidden, UseHttps(app.Configuration));
+                else if (!http.Request.IsHttps && !IsLocalRequest(http))
+                    await RefuseAsync(http, StatusCodes.Status403Forbidden, HttpsRequiredMessage(app.Configuration));
                 else if (await signIn.IsClosedAsync())
-                    await RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, Restored);
+                    await RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, RestoredMessage);
                 else
                     await next(http);
             }
         );
     }
 
-    private static Text Restored =>
+    private static Text RestoredMessage =>
         new(
             $"Dữ liệu vừa được khôi phục nên tạm thời chưa đăng nhập được. Đề nghị báo người quản trị máy chủ.\n{RestoreWords.HowToOpenSignIn.Vi}",
             $"The data has just been restored, so nobody can sign in yet. Tell the server operator.\n{RestoreWords.HowToOpenSignIn.En}"
@@ -42,7 +42,7 @@ internal static class EntryGuards
     /// A proxy on this machine might not forward the client's address. So the Host and Origin headers are checked too:
     /// they show whether the browser is on another machine.
     /// </summary>
-    private static bool StaysOnThisMachine(HttpContext http)
+    private static bool IsLocalRequest(HttpContext http)
     {
         var isLocalClient = http.Connection.RemoteIpAddress is not { } client || IPAddress.IsLoopback(client);
         return isLocalClient && !IsRemote($"http://{http.Request.Host}") && !IsRemote(http.Request.Headers.Origin);
@@ -55,7 +55,7 @@ internal static class EntryGuards
     /// We show a message instead of redirecting. Behind a proxy that does not forward the scheme, a redirect would loop
     /// forever, with no explanation.
     /// </summary>
-    private static Text UseHttps(IConfiguration configuration)
+    private static Text HttpsRequiredMessage(IConfiguration configuration)
     {
         const string Vi = "Hệ thống chỉ nhận kết nối được mã hóa (HTTPS).";
         const string En = "This system accepts only encrypted connections (HTTPS).";
@@ -70,8 +70,8 @@ internal static class EntryGuards
         );
     }
 
-    private static Task RefuseAsync(HttpContext http, int status, Text words) =>
+    private static Task RefuseAsync(HttpContext http, int status, Text message) =>
         TypedResults
-            .Text($"{words.Vi}\n\n{words.En}\n", "text/plain; charset=utf-8", statusCode: status)
+            .Text($"{message.Vi}\n\n{message.En}\n", "text/plain; charset=utf-8", statusCode: status)
             .ExecuteAsync(http);
 }

@@ -92,7 +92,7 @@ public static class FaultRegistration
             api =>
                 api.UseStatusCodePages(status =>
                     Problems
-                        .Create(Problems.OfStatus(status.HttpContext), status.HttpContext)
+                        .Create(Problems.RefusalForStatus(status.HttpContext), status.HttpContext)
                         .ExecuteAsync(status.HttpContext)
                 )
         );

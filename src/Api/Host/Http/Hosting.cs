@@ -22,7 +22,7 @@ internal static class Hosting
     /// <summary>An ordinary body is small; files have a limit of their own.</summary>
     private const long MaxBodyBytes = 2 * 1024 * 1024;
 
-    private static readonly string[] DesignerData =
+    private static readonly string[] DesignerDataPaths =
     [
         "/api/designer/vocabulary",
         "/elsa/api/descriptors/activities",
@@ -77,7 +77,7 @@ internal static class Hosting
     /// </summary>
     private static bool IsDesignerData(HttpContext context) =>
         HttpMethods.IsGet(context.Request.Method)
-        && DesignerData.Any(path => context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase));
+        && DesignerDataPaths.Any(path => context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase));
 
     private static void UseSiteCertificate(KestrelServerOptions server)
     {

@@ -16,10 +16,10 @@ internal sealed class Overload
     private const string SlotsSetting = "Load:AtOnce";
     private const int SpareThreads = 8;
 
-    private static readonly TimeSpan WaitToRead = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxReadWait = TimeSpan.FromSeconds(1);
 
     /// <summary>A write carries what somebody has typed, so it may wait longer. Reads are refused first.</summary>
-    private static readonly TimeSpan WaitToWrite = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxWriteWait = TimeSpan.FromSeconds(5);
 
     /// <summary>After this time a slow upload or a long export gives up its slot and continues.</summary>
     private static readonly TimeSpan MaxSlotTime = TimeSpan.FromSeconds(1);
@@ -42,7 +42,7 @@ internal sealed class Overload
             await next(context);
             return;
         }
-        var longestWait = HttpMethods.IsGet(context.Request.Method) ? WaitToRead : WaitToWrite;
+        var longestWait = HttpMethods.IsGet(context.Request.Method) ? MaxReadWait : MaxWriteWait;
         if (!await slots.WaitAsync(longestWait, context.RequestAborted))
         {
             Refuse(context.Response);

@@ -9,13 +9,13 @@ namespace Procedures.Api.Host.Http;
 /// </summary>
 internal static class Proxies
 {
-    private const string Addresses = "Proxy:Addresses";
+    private const string AddressesSetting = "Proxy:Addresses";
 
     public static void AddProxies(this IServiceCollection services, IConfiguration configuration)
     {
-        var networks = (configuration[Addresses] ?? "")
+        var networks = (configuration[AddressesSetting] ?? "")
             .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(Read)
+            .Select(ParseNetwork)
             .ToArray();
         services.Configure<ForwardedHeadersOptions>(options =>
         {
@@ -25,15 +25,15 @@ internal static class Proxies
         });
     }
 
-    private static System.Net.IPNetwork Read(string text)
+    private static System.Net.IPNetwork ParseNetwork(string text)
     {
         if (System.Net.IPNetwork.TryParse(text, out var network))
             return network;
         if (System.Net.IPAddress.TryParse(text, out var address))
             return new(address, address.GetAddressBytes().Length * 8);
         throw new ConfigurationFaultException(
-            $"{Addresses}: “{text}” không phải địa chỉ; đề nghị ghi như 10.0.0.5, 10.0.1.0/24.",
-            $"{Addresses}: '{text}' is not a valid address. Use the format 10.0.0.5, 10.0.1.0/24."
+            $"{AddressesSetting}: “{text}” không phải địa chỉ; đề nghị ghi như 10.0.0.5, 10.0.1.0/24.",
+            $"{AddressesSetting}: '{text}' is not a valid address. Use the format 10.0.0.5, 10.0.1.0/24."
         );
     }
 }

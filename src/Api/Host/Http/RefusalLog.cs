@@ -14,8 +14,8 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     public const int MaxPerMinute = 60;
 
     private readonly Lock gate = new();
-    private long minute;
-    private int refusals;
+    private long currentMinute;
+    private int refusalsThisMinute;
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -62,9 +62,9 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
         var now = clock.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
         lock (gate)
         {
-            if (now != minute)
-                (minute, refusals) = (now, 0);
-            return ++refusals;
+            if (now != currentMinute)
+                (currentMinute, refusalsThisMinute) = (now, 0);
+            return ++refusalsThisMinute;
         }
     }
 }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Http;
 internal static class UnknownParameters
 {
     /// <summary>Every route accepts this parameter.</summary>
-    private const string Language = "lang";
+    private const string LanguageParameter = "lang";
 
     public static RouteGroupBuilder RefusesUnknownParameters(this RouteGroupBuilder group) =>
         group.AddEndpointFilter(
@@ -20,7 +20,7 @@ internal static class UnknownParameters
                 var known = http.GetEndpoint()!
                     .Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
                     .Select(parameter => parameter.Name)
-                    .Append(Language);
+                    .Append(LanguageParameter);
                 if (
                     http.Request.Query.Keys.Except(known, StringComparer.OrdinalIgnoreCase).FirstOrDefault() is { } name
                 )

@@ -23,7 +23,7 @@ internal sealed class WholeTextJson : JsonConverter<JsonElement>
         do
         {
             if (start.ValueIsEscaped)
-                RequireWhole(ref start);
+                RequireCompleteCharacters(ref start);
         } while (start.BytesConsumed < reader.BytesConsumed && start.Read());
         return value;
     }
@@ -31,7 +31,7 @@ internal sealed class WholeTextJson : JsonConverter<JsonElement>
     public override void Write(Utf8JsonWriter writer, JsonElement value, JsonSerializerOptions options) =>
         value.WriteTo(writer);
 
-    private static void RequireWhole(ref Utf8JsonReader reader)
+    private static void RequireCompleteCharacters(ref Utf8JsonReader reader)
     {
         try
         {

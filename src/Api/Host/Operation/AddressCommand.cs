@@ -12,7 +12,7 @@ internal sealed class AddressCommand(
     TextWriter output
 )
 {
-    private readonly string[] listening = (configuration["urls"] ?? "http://localhost:5080").Split(
+    private readonly string[] listeningUrls = (configuration["urls"] ?? "http://localhost:5080").Split(
         ';',
         StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
     );
@@ -33,7 +33,7 @@ internal sealed class AddressCommand(
             return stored is null ? 1 : 0;
         }
 
-        var address = Read(typed);
+        var address = ParseAddress(typed);
         var advice = HasProxy(address) ? UseProxy() : ServeHttps(address);
         var site = address.GetLeftPart(UriPartial.Authority);
         settings.Set(PublicAddress.Setting, site);
@@ -44,7 +44,7 @@ internal sealed class AddressCommand(
         return 0;
     }
 
-    private static Uri Read(string typed)
+    private static Uri ParseAddress(string typed)
     {
         var withScheme = typed.Contains("://", StringComparison.Ordinal) ? typed : $"https://{typed}";
         return
@@ -62,7 +62,7 @@ internal sealed class AddressCommand(
     {
         if (line.Has(CommandList.Proxy))
             return true;
-        if (line.Has(CommandList.Certificate) || listening.Any(url => PortOf(url) == address.Port))
+        if (line.Has(CommandList.Certificate) || listeningUrls.Any(url => PortOf(url) == address.Port))
             return false;
         var usedPorts = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(used => used.Port);
         return configuration["Proxy:Addresses"] is { Length: > 0 } || usedPorts.Contains(address.Port);
@@ -72,7 +72,7 @@ internal sealed class AddressCommand(
     {
         if (configuration[SiteCertificate.FileSetting] is { Length: > 0 })
         {
-            settings.Set("urls", string.Join(';', PlainAddresses().DefaultIfEmpty("http://localhost:5080")));
+            settings.Set("urls", string.Join(';', NonHttpsAddresses().DefaultIfEmpty("http://localhost:5080")));
             settings.Set(SiteCertificate.FileSetting, null);
             settings.Set(SiteCertificate.KeySetting, null);
         }
@@ -84,7 +84,7 @@ internal sealed class AddressCommand(
 
     private Text? ServeHttps(Uri address)
     {
-        var others = PlainAddresses().Where(url => PortOf(url) != address.Port);
+        var others = NonHttpsAddresses().Where(url => PortOf(url) != address.Port);
         var interfaces = address.IsLoopback ? address.Host : "*";
         settings.Set("urls", string.Join(';', others.Prepend($"https://{interfaces}:{address.Port}")));
         if (line.ValueOf(CommandList.Certificate) is { } given)
@@ -134,8 +134,8 @@ internal sealed class AddressCommand(
         settings.Set(SiteCertificate.KeySetting, KeyFile);
     }
 
-    private IEnumerable<string> PlainAddresses() =>
-        listening.Where(url => !url.StartsWith("https:", StringComparison.OrdinalIgnoreCase));
+    private IEnumerable<string> NonHttpsAddresses() =>
+        listeningUrls.Where(url => !url.StartsWith("https:", StringComparison.OrdinalIgnoreCase));
 
     private static int PortOf(string url) => BindingAddress.Parse(url).Port;
 }

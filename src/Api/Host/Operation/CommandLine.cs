@@ -67,16 +67,16 @@ internal sealed record CommandLine : IDisposable
     {
         if (args is ["help", ..])
             args = [.. args[1..], "--help"];
-        var program = CommandList.Create();
-        var (words, settings) = SettingArguments.Separate(args, program);
+        var rootCommand = CommandList.Create();
+        var (commandArguments, settings) = SettingArguments.Separate(args, rootCommand);
         // a reason or a password may begin with "@", which would otherwise name a file of further arguments
-        var parsed = program.Parse(words, new ParserConfiguration { ResponseFileTokenReplacer = null });
+        var parsed = rootCommand.Parse(commandArguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         var line = new CommandLine(parsed);
         if (parsed.Errors.Count > 0 && !line.AsksForHelp)
             throw new ConfigurationFaultException(line.DescribeErrors());
 
         line = line with { Settings = [.. line.DefaultSettings(), .. line.SettingsOfOptions(), .. settings] };
-        return line is { Command: CommandList.Verify, File: not null } ? line.OnUnpackedBackup() : line;
+        return line is { Command: CommandList.Verify, File: not null } ? line.WithTemporaryDatabase() : line;
     }
 
     public bool Has(string option) => ResultOf(option) is not null;
@@ -117,7 +117,7 @@ internal sealed record CommandLine : IDisposable
                 "--Demo:Enabled=true",
                 "--Demo:LivedIn=true",
                 "--Database:Postgres=",
-                $"--Database:Sqlite={FileIn("data")}",
+                $"--Database:Sqlite={DatabaseFileIn("data")}",
                 "--urls=http://localhost:5080",
                 // the greeting gives the address
                 "--Logging:LogLevel:Microsoft.Hosting.Lifetime=Warning",
@@ -135,23 +135,23 @@ internal sealed record CommandLine : IDisposable
         if (TypedValueOf(CommandList.Port) is { } port)
             yield return $"--urls=http://localhost:{port}";
         if (TypedValueOf(CommandList.Data) is { } folder)
-            yield return $"--Database:Sqlite={FileIn(folder)}";
+            yield return $"--Database:Sqlite={DatabaseFileIn(folder)}";
         if (TypedValueOf(CommandList.Postgres) is { } connection)
             yield return $"--Database:Postgres={connection}";
         if (TypedValueOf(CommandList.Format) is { } format)
             yield return $"--format={format}";
     }
 
-    private CommandLine OnUnpackedBackup()
+    private CommandLine WithTemporaryDatabase()
     {
         var folder = Path.Combine(Path.GetTempPath(), $"procedures-{Path.GetRandomFileName()}");
         return this with
         {
-            Settings = [.. Settings, "--Database:Postgres=", $"--Database:Sqlite={FileIn(folder)}"],
+            Settings = [.. Settings, "--Database:Postgres=", $"--Database:Sqlite={DatabaseFileIn(folder)}"],
             LiveSettings = Settings,
             UnpackFolder = folder,
         };
     }
 
-    private static string FileIn(string folder) => Path.GetFullPath(Path.Combine(folder, DatabaseFile));
+    private static string DatabaseFileIn(string folder) => Path.GetFullPath(Path.Combine(folder, DatabaseFile));
 }

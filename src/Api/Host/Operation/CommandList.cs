@@ -59,8 +59,8 @@ internal static class CommandList
 
     public static Command Create()
     {
-        var program = OnDatabase("procedures", About, PortOption());
-        program.Add(Switch(Version, "Print the version, the commit and the data format"));
+        var program = DatabaseCommand("procedures", About, PortOption());
+        program.Add(SwitchOption(Version, "Print the version, the commit and the data format"));
         program.Add(new HelpOption());
         // without an action, the library would demand a command
         program.SetAction(_ => { });
@@ -71,52 +71,52 @@ internal static class CommandList
 
     private static Command[] Commands() =>
         [
-            OnDatabase(
+            DatabaseCommand(
                 Demo,
                 "Run the demo with a fictional province. No settings are needed",
                 PortOption(),
-                Switch(Empty, "Start without past cases"),
-                Switch(Full, "Create the whole province, with 147,994 members"),
-                Value(Clock, "TIME", "The clock's start time, such as 2026-01-05T08:00, or \"now\" for real time")
+                SwitchOption(Empty, "Start without past cases"),
+                SwitchOption(Full, "Create the whole province, with 147,994 members"),
+                ValueOption(Clock, "TIME", "The clock's start time, such as 2026-01-05T08:00, or \"now\" for real time")
             ),
             new Command(Check, "Check procedures on disk, run their scenarios and rehearse them. No database is needed")
             {
-                Switch(Strict, "Treat warnings as errors"),
-                Value(
+                SwitchOption(Strict, "Treat warnings as errors"),
+                ValueOption(
                     Day,
                     "DAY",
                     "The date to use for rules and the rehearsal, such as 2027-03-01. The default is today"
                 ),
             }.WithArgument("PATH", "A procedure's file or folder, a scenario, or a folder of procedures"),
-            OnDatabase(Doctor, "Check the health of the installation. The exit code is 1 if a problem is urgent"),
-            OnDatabase(Backup, "Create a backup. The host can keep running")
+            DatabaseCommand(Doctor, "Check the health of the installation. The exit code is 1 if a problem is urgent"),
+            DatabaseCommand(Backup, "Create a backup. The host can keep running")
                 .WithArgument("FILE", "The backup file to create"),
-            OnDatabase(TestCopy, "Create a copy for testing, without restricted cases, keys or passwords")
+            DatabaseCommand(TestCopy, "Create a copy for testing, without restricted cases, keys or passwords")
                 .WithArgument("FILE", "The file to create"),
-            OnDatabase(
+            DatabaseCommand(
                     CopyBackup,
                     "Copy a backup to the folder Backup:CopyTo, on another machine or disk",
-                    Value(Sha256, "HASH", "Copy nothing: another tool has made a copy elsewhere, and this is its hash")
+                    ValueOption(Sha256, "HASH", "Copy nothing: another tool has made a copy elsewhere, and this is its hash")
                 )
                 .WithArgument("FILE", "The backup file"),
-            OnDatabase(
+            DatabaseCommand(
                     Restore,
                     "Restore a backup into a new database, and verify it",
-                    Switch(Move, "The office only moves: every host had stopped before this backup was made")
+                    SwitchOption(Move, "The office only moves: every host had stopped before this backup was made")
                 )
                 .WithArgument("FILE", "The backup file to restore"),
-            OnDatabase(
+            DatabaseCommand(
                 OpenSignIn,
                 "Let people sign in after a restore without a set-aside database",
-                Value(Lock, "NAME,NAME", "Disable these accounts first, and remove their passwords")
+                ValueOption(Lock, "NAME,NAME", "Disable these accounts first, and remove their passwords")
             ),
-            OnDatabase(Verify, "Replay every case, and compare the result with what is stored")
+            DatabaseCommand(Verify, "Replay every case, and compare the result with what is stored")
                 .WithArgument("FILE", "A backup to verify instead of the database", ArgumentArity.ZeroOrOne),
-            OnDatabase(SetAside, "Move the database aside before a restore. Nothing is deleted"),
-            OnDatabase(
+            DatabaseCommand(SetAside, "Move the database aside before a restore. Nothing is deleted"),
+            DatabaseCommand(
                 CarryOver,
                 "For go-back: take numbers and lock-outs from the set-aside database, after an earlier version's restore",
-                Value(LaterSettings, "FILE", "The settings with the key of the set-aside database")
+                ValueOption(LaterSettings, "FILE", "The settings with the key of the set-aside database")
             ),
             new Command(
                 MakeKeys,
@@ -124,57 +124,57 @@ internal static class CommandList
             ),
             new Command(SetAddress, "Set the office's address, and serve it with HTTPS")
             {
-                Value(Certificate, "FILE", "Your certificate with its chain, as PEM. Without it, one is made"),
-                Value(Key, "FILE", "The certificate's private key, as PEM"),
-                Switch(Proxy, "A proxy serves HTTPS. This is assumed if another program has the port"),
+                ValueOption(Certificate, "FILE", "Your certificate with its chain, as PEM. Without it, one is made"),
+                ValueOption(Key, "FILE", "The certificate's private key, as PEM"),
+                SwitchOption(Proxy, "A proxy serves HTTPS. This is assumed if another program has the port"),
             }.WithArgument(
                 "URL",
                 "Such as https://quytrinh.tinhuy.example. Without it, the present one is printed",
                 ArgumentArity.ZeroOrOne
             ),
-            OnDatabase(CheckEncryption, "Before an upgrade: check that connections to other machines can be encrypted"),
-            OnDatabase(
+            DatabaseCommand(CheckEncryption, "Before an upgrade: check that connections to other machines can be encrypted"),
+            DatabaseCommand(
                     Changes,
                     "List what is new since an earlier version, and what it means for this office",
-                    Value(Format, "N", "The earlier version's data format")
+                    ValueOption(Format, "N", "The earlier version's data format")
                 )
                 .WithArgument("FOLDER", "The earlier version's program folder"),
-            OnDatabase(Reindex, "Ask the host to rebuild the search index"),
-            OnDatabase(ReplaceKeys, "Replace the token and cookie keys. Everyone must sign in again"),
-            OnDatabase(ChangeDatabaseKey, "Encrypt with Database:Key. Set Database:OldKey to the previous key, if any"),
-            OnDatabase(
+            DatabaseCommand(Reindex, "Ask the host to rebuild the search index"),
+            DatabaseCommand(ReplaceKeys, "Replace the token and cookie keys. Everyone must sign in again"),
+            DatabaseCommand(ChangeDatabaseKey, "Encrypt with Database:Key. Set Database:OldKey to the previous key, if any"),
+            DatabaseCommand(
                 CreateAdministrator,
                 "Create the first administrator, and print a one-time password",
-                SelfCheckedValue(UserName, "NAME", "The username"),
-                SelfCheckedValue(Name, "FULL NAME", "The person's name")
+                SelfCheckedOption(UserName, "NAME", "The username"),
+                SelfCheckedOption(Name, "FULL NAME", "The person's name")
             ),
-            OnDatabase(
+            DatabaseCommand(
                 ResetAdministrator,
                 "Print a new one-time password for an administrator",
-                SelfCheckedValue(UserName, "NAME", "Which administrator, if there are several")
+                SelfCheckedOption(UserName, "NAME", "Which administrator, if there are several")
             ),
-            OnDatabase(
+            DatabaseCommand(
                 ApproveRequest,
                 "Approve a request when no approver is available",
-                SelfCheckedValue(Number, "N", "The request number"),
-                SelfCheckedValue(Reason, "TEXT", "The reason, for the audit log")
+                SelfCheckedOption(Number, "N", "The request number"),
+                SelfCheckedOption(Reason, "TEXT", "The reason, for the audit log")
             ),
-            OnDatabase(
+            DatabaseCommand(
                 ConfirmAccount,
                 "Confirm an account when no one else can",
-                SelfCheckedValue(UserName, "NAME", "The account"),
-                SelfCheckedValue(Code, "CODE", "The code shown to the account's owner")
+                SelfCheckedOption(UserName, "NAME", "The account"),
+                SelfCheckedOption(Code, "CODE", "The code shown to the account's owner")
             ),
         ];
 
-    private static Command OnDatabase(string name, string description, params Option[] options)
+    private static Command DatabaseCommand(string name, string description, params Option[] options)
     {
         var command = new Command(name, description);
         foreach (var option in options)
             command.Add(option);
-        command.Add(Value(Data, "FOLDER", "The SQLite database folder. The default is ./data"));
+        command.Add(ValueOption(Data, "FOLDER", "The SQLite database folder. The default is ./data"));
         command.Add(
-            Value(
+            ValueOption(
                 Postgres,
                 "CONNECTION",
                 "Use PostgreSQL, with the connection string Host=…;Database=…;Username=…;Password=…"
@@ -197,13 +197,13 @@ internal static class CommandList
     }
 
     private static Option<string> PortOption() =>
-        Value(Port, "PORT", "The port on localhost. The demo uses 5080 by default");
+        ValueOption(Port, "PORT", "The port on localhost. The demo uses 5080 by default");
 
-    private static Option<bool> Switch(string name, string description) =>
+    private static Option<bool> SwitchOption(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.Zero };
 
     /// <summary>If the option is repeated, its last value counts.</summary>
-    private static Option<string> Value(string name, string value, string description) =>
+    private static Option<string> ValueOption(string name, string value, string description) =>
         new(name)
         {
             Description = description,
@@ -212,9 +212,9 @@ internal static class CommandList
         };
 
     /// <summary>An option whose missing value the command reports itself, in both languages and with exit code 2.</summary>
-    private static Option<string> SelfCheckedValue(string name, string value, string description)
+    private static Option<string> SelfCheckedOption(string name, string value, string description)
     {
-        var option = Value(name, value, description);
+        var option = ValueOption(name, value, description);
         option.Arity = ArgumentArity.ZeroOrOne;
         return option;
     }

@@ -37,7 +37,7 @@ internal static class Commands
             services.GetRequiredService<CommandProgress>(),
             errors,
             TimeProvider.System,
-            pause: TimeSpan.FromSeconds(10)
+            interval: TimeSpan.FromSeconds(10)
         );
         switch (line.Command)
         {
@@ -105,12 +105,12 @@ internal static class Commands
     )
     {
         var isTestCopy = line.Command == CommandList.TestCopy;
-        var key = await services.GetRequiredService<Backups>().WriteAsync(line.File!, forTests: isTestCopy);
+        var keyNote = await services.GetRequiredService<Backups>().WriteAsync(line.File!, forTests: isTestCopy);
         if (isTestCopy)
         {
             await output.WriteBilingualAsync(
-                $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
-                $"A test copy without restricted cases was saved to {line.File}. {key.En}"
+                $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {keyNote.Vi}",
+                $"A test copy without restricted cases was saved to {line.File}. {keyNote.En}"
             );
             await output.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
             return 0;
@@ -118,8 +118,8 @@ internal static class Commands
 
         await services.RecordBackupAsync(errors);
         await output.WriteBilingualAsync(
-            $"Đã sao lưu vào {line.File}. {key.Vi}",
-            $"Backed up to {line.File}. {key.En}"
+            $"Đã sao lưu vào {line.File}. {keyNote.Vi}",
+            $"Backed up to {line.File}. {keyNote.En}"
         );
         if (services.GetRequiredService<DatabaseKey>().IsSet)
             await output.WriteBilingualAsync(
@@ -168,8 +168,8 @@ internal static class Commands
     )
     {
         await services.OpenExistingStorageAsync();
-        var locked = (line.ValueOf(CommandList.Lock) ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
-        if (await services.GetRequiredService<RestoreCommands>().OpenSignInAsync(locked) is { } refusal)
+        var accountsToLock = (line.ValueOf(CommandList.Lock) ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
+        if (await services.GetRequiredService<RestoreCommands>().OpenSignInAsync(accountsToLock) is { } refusal)
             return await errors.FailAsync(refusal);
         await output.WriteBilingualAsync("Mọi người đã đăng nhập lại được.", "People can sign in again.");
         return 0;

@@ -15,9 +15,9 @@ internal static class HealthCommands
     /// <returns>1 if a check is urgent</returns>
     public static async Task<int> PrintChecksAsync(this IServiceProvider services, TextWriter output)
     {
-        var ofInstallation = await services.GetRequiredService<Doctor>().CheckAsync();
-        var ofSender = await services.GetRequiredService<SenderDomainChecks>().RunAsync();
-        HealthFinding[] checks = [.. ofInstallation.Concat(ofSender).OrderByDescending(check => check.Urgency)];
+        var installationChecks = await services.GetRequiredService<Doctor>().CheckAsync();
+        var senderChecks = await services.GetRequiredService<SenderDomainChecks>().RunAsync();
+        HealthFinding[] checks = [.. installationChecks.Concat(senderChecks).OrderByDescending(check => check.Urgency)];
         var site = PublicAddress.Read(services.GetRequiredService<IConfiguration>())?.AbsoluteUri.TrimEnd('/');
         foreach (var check in checks)
         {
@@ -35,7 +35,7 @@ internal static class HealthCommands
     /// </summary>
     public static void WarnOfUnknownSettings(this WebApplication app)
     {
-        foreach (var (key, nearest) in KnownSettings.UnknownIn(app.Configuration))
+        foreach (var (key, nearest) in KnownSettings.FindUnknown(app.Configuration))
             app.Logger.LogWarning(
                 "The setting {Key} is unknown and has no effect. Did you mean {Nearest}?",
                 key,

@@ -16,16 +16,16 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
     private static readonly string[] Libraries = ["Microsoft.EntityFrameworkCore", "Npgsql", "Quartz"];
 
     private readonly Lock gate = new();
-    private long? lastLine;
-    private int suppressed;
+    private long? lastLoggedAt;
+    private int suppressedCount;
 
-    private bool IsRecent => lastLine is { } written && time.GetElapsedTime(written) < Interval;
+    private bool WasLoggedRecently => lastLoggedAt is { } written && time.GetElapsedTime(written) < Interval;
 
     public ILogger CreateLogger(string categoryName) =>
         new Logger(
             this,
             loggers.CreateLogger(categoryName),
-            isOfLibrary: Libraries.Any(library => categoryName.StartsWith(library, StringComparison.Ordinal))
+            isFromLibrary: Libraries.Any(library => categoryName.StartsWith(library, StringComparison.Ordinal))
         );
 
     public void AddProvider(ILoggerProvider provider) => loggers.AddProvider(provider);
@@ -33,31 +33,31 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
     /// <summary>The container disposes the inner factory.</summary>
     public void Dispose() { }
 
-    private static Exception? OutageIn(Exception? exception) =>
+    private static Exception? FindOutage(Exception? exception) =>
         exception switch
         {
             null => null,
             _ when DatabaseFaults.IsOutage(exception) => exception,
-            _ => OutageIn(exception.InnerException),
+            _ => FindOutage(exception.InnerException),
         };
 
     /// <returns>whether the entry is left out</returns>
     private bool TrySuppress(Exception? exception, bool isOfLibrary)
     {
-        var outage = OutageIn(exception);
+        var outage = FindOutage(exception);
         int suppressedBefore;
         lock (gate)
         {
-            if (IsRecent && (outage is not null || isOfLibrary))
+            if (WasLoggedRecently && (outage is not null || isOfLibrary))
             {
-                suppressed++;
+                suppressedCount++;
                 return true;
             }
             if (outage is null)
                 return false;
-            suppressedBefore = suppressed;
-            suppressed = 0;
-            lastLine = time.GetTimestamp();
+            suppressedBefore = suppressedCount;
+            suppressedCount = 0;
+            lastLoggedAt = time.GetTimestamp();
         }
         loggers
             .CreateLogger<OutageLog>()
@@ -70,7 +70,7 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
         return true;
     }
 
-    private sealed class Logger(OutageLog outages, ILogger inner, bool isOfLibrary) : ILogger
+    private sealed class Logger(OutageLog outages, ILogger inner, bool isFromLibrary) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => inner.BeginScope(state);
@@ -86,7 +86,7 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
         )
         {
             var isSuppressed =
-                logLevel >= LogLevel.Warning && IsEnabled(logLevel) && outages.TrySuppress(exception, isOfLibrary);
+                logLevel >= LogLevel.Warning && IsEnabled(logLevel) && outages.TrySuppress(exception, isFromLibrary);
             if (!isSuppressed)
                 inner.Log(logLevel, eventId, state, exception, formatter);
         }

@@ -6,17 +6,17 @@ namespace Procedures.Api.Host.Operation;
 internal static class ProgressLines
 {
     /// <summary>Writes a line at every interval, until the timer is disposed of.</summary>
-    public static ITimer Start(CommandProgress progress, TextWriter output, TimeProvider time, TimeSpan pause)
+    public static ITimer Start(CommandProgress progress, TextWriter output, TimeProvider time, TimeSpan interval)
     {
-        var begun = time.GetTimestamp();
-        return time.CreateTimer(_ => Write(), state: null, pause, pause);
+        var startedAt = time.GetTimestamp();
+        return time.CreateTimer(_ => Write(), state: null, interval, interval);
 
         void Write()
         {
             if (progress.Stage is not { } stage)
                 return;
             var count = progress.Done > 0 ? $": {progress.Done}" : " …";
-            output.WriteLine($@"[{time.GetElapsedTime(begun):hh\:mm\:ss}] {stage.Vi} / {stage.En}{count}");
+            output.WriteLine($@"[{time.GetElapsedTime(startedAt):hh\:mm\:ss}] {stage.Vi} / {stage.En}{count}");
         }
     }
 }

@@ -24,7 +24,7 @@ internal sealed class Readiness(
     private static readonly TimeSpan MaxTimeSinceTick = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
 
-    private (long At, Task<string> Answer)? last;
+    private (long At, Task<string> Answer)? lastCheck;
 
     /// <summary>
     /// A host with stopped timers still serves requests. The timers stop on all hosts at once, so otherwise the proxy
@@ -34,10 +34,10 @@ internal sealed class Readiness(
 
     public Task<string> StatusAsync()
     {
-        if (last is { } cached && Stopwatch.GetElapsedTime(cached.At) < CacheTime)
+        if (lastCheck is { } cached && Stopwatch.GetElapsedTime(cached.At) < CacheTime)
             return cached.Answer;
         var answer = CheckAsync();
-        last = (Stopwatch.GetTimestamp(), answer);
+        lastCheck = (Stopwatch.GetTimestamp(), answer);
         return answer;
     }
 

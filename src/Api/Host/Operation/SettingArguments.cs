@@ -12,7 +12,7 @@ internal static class SettingArguments
     public static (List<string> Words, List<string> Settings) Separate(string[] args, Command program)
     {
         var command = program.Subcommands.FirstOrDefault(known => known.Name == args.FirstOrDefault()) ?? program;
-        List<string> words = [];
+        List<string> commandArguments = [];
         List<string> settings = [];
         for (var index = 0; index < args.Length; index++)
         {
@@ -20,18 +20,18 @@ internal static class SettingArguments
             var name = argument.Split('=')[0];
             var hasValue = name != argument;
             var isOption = argument.StartsWith("--", StringComparison.Ordinal);
-            var isPlaceOfFile = index == 1 && command.Arguments.Count > 0;
+            var isFileArgument = index == 1 && command.Arguments.Count > 0;
             var option = command.Options.FirstOrDefault(known => known.Name == name);
 
-            var isSetting = isOption ? option is null && MayBeSetting(name, command) : hasValue && !isPlaceOfFile;
-            var target = isSetting ? settings : words;
+            var isSetting = isOption ? option is null && MayBeSetting(name, command) : hasValue && !isFileArgument;
+            var target = isSetting ? settings : commandArguments;
             target.Add(argument);
 
             var takesValue = isSetting || option?.Arity.MaximumNumberOfValues > 0;
             if (takesValue && !hasValue && index + 1 < args.Length)
                 target.Add(args[++index]);
         }
-        return (words, settings);
+        return (commandArguments, settings);
     }
 
     /// <summary>A host has settings without a section, such as --contentRoot. In a demo or a check, such a name is a misspelt option.</summary>

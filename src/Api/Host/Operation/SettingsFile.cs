@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>Edits appsettings.json, however the operator has spelt and nested its keys.</summary>
 internal sealed class SettingsFile
 {
-    private static readonly JsonSerializerOptions Readable = new()
+    private static readonly JsonSerializerOptions WriteOptions = new()
     {
         WriteIndented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
@@ -51,7 +51,7 @@ internal sealed class SettingsFile
     {
         if (HasComments())
             WritePrivate($"{Name}.with-comments", text);
-        WritePrivate(Name, root.ToJsonString(Readable) + "\n");
+        WritePrivate(Name, root.ToJsonString(WriteOptions) + "\n");
     }
 
     /// <summary>Replaces a file atomically. Only its owner and its group can read it.</summary>

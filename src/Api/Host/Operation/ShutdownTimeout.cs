@@ -8,10 +8,10 @@ namespace Procedures.Api.Host.Operation;
 /// </summary>
 internal sealed class ShutdownTimeout : IDisposable
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(20);
 
-    private readonly PosixSignalRegistration terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Begin);
-    private readonly PosixSignalRegistration interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Begin);
+    private readonly PosixSignalRegistration terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, StartCountdown);
+    private readonly PosixSignalRegistration interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, StartCountdown);
 
     public void Dispose()
     {
@@ -20,11 +20,11 @@ internal sealed class ShutdownTimeout : IDisposable
     }
 
     // Uses a dedicated thread, because all threads of the pool may be blocked.
-    private static void Begin(PosixSignalContext signal) => new Thread(EndLater) { IsBackground = true }.Start();
+    private static void StartCountdown(PosixSignalContext signal) => new Thread(ExitAfterGracePeriod) { IsBackground = true }.Start();
 
-    private static void EndLater()
+    private static void ExitAfterGracePeriod()
     {
-        Thread.Sleep(Grace);
+        Thread.Sleep(GracePeriod);
         Console.Error.WriteLine(
             "Máy chủ dừng mà không chờ thêm. Việc dở dang sẽ được làm lại. / The host is stopping without waiting any longer. Unfinished work will be retried."
         );

@@ -20,19 +20,19 @@ namespace Procedures.Api.Host.Operation;
 internal static partial class StartFaults
 {
     /// <summary>Validates the settings before the host opens the database or listens on a port.</summary>
-    /// <param name="serves">false for a command that runs beside a working host and does not listen</param>
-    public static async Task CheckSettingsAsync(this WebApplication app, bool serves)
+    /// <param name="isServer">false for a command that runs beside a working host and does not listen</param>
+    public static async Task CheckSettingsAsync(this WebApplication app, bool isServer)
     {
         foreach (var validator in app.Services.GetServices<IAsyncStartupValidator>())
             await validator.ValidateAsync(CancellationToken.None);
-        if (serves)
+        if (isServer)
             ListeningAddresses.Check(app.Configuration);
         CheckPostgres(app.Configuration["Database:Postgres"]);
         // report an invalid key at the start, not in the night when it is needed
         app.Services.GetService<BackupKey>();
         app.Services.GetService<DatabaseKey>();
         app.Services.GetService<SigningRoots>();
-        if (serves)
+        if (isServer)
             app.Services.GetService<SiteCertificate>();
     }
 

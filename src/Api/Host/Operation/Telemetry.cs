@@ -18,19 +18,19 @@ namespace Procedures.Api.Host.Operation;
 /// </summary>
 internal static class Telemetry
 {
-    private const string Key = "Metrics:Key",
-        Collector = "OTEL_EXPORTER_OTLP_ENDPOINT",
+    private const string KeySetting = "Metrics:Key",
+        CollectorSetting = "OTEL_EXPORTER_OTLP_ENDPOINT",
         Address = "/metrics";
-    private const int ShortestKey = 16;
+    private const int MinKeyLength = 16;
 
     public static void AddTelemetry(this WebApplicationBuilder builder)
     {
-        var key = builder.Configuration[Key];
-        var hasCollector = builder.Configuration[Collector] is { Length: > 0 };
-        if (key is { Length: > 0 and < ShortestKey })
+        var key = builder.Configuration[KeySetting];
+        var hasCollector = builder.Configuration[CollectorSetting] is { Length: > 0 };
+        if (key is { Length: > 0 and < MinKeyLength })
             throw new ConfigurationFaultException(
-                $"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.",
-                $"{Key}: the key must be at least {ShortestKey} characters long."
+                $"{KeySetting}: đề nghị ghi khóa dài ít nhất {MinKeyLength} ký tự.",
+                $"{KeySetting}: the key must be at least {MinKeyLength} characters long."
             );
         RefusePlainText(builder.Configuration);
         if (string.IsNullOrEmpty(key) && !hasCollector)
@@ -63,7 +63,7 @@ internal static class Telemetry
 
     public static void RefusePlainText(IConfiguration configuration)
     {
-        string[] settings = [Collector, "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"];
+        string[] settings = [CollectorSetting, "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"];
         foreach (var setting in settings)
             if (
                 Uri.TryCreate(configuration[setting], UriKind.Absolute, out var address)
@@ -79,7 +79,7 @@ internal static class Telemetry
     {
         app.Services.GetService<OutboxGauge>();
         app.Services.GetService<HealthGauges>();
-        if (app.Configuration[Key] is not { Length: > 0 } key)
+        if (app.Configuration[KeySetting] is not { Length: > 0 } key)
         {
             app.MapGet(Address, () => TypedResults.NotFound()).AllowAnonymous().ExcludeFromDescription();
             return;

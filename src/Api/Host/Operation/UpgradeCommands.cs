@@ -43,15 +43,15 @@ internal static class UpgradeCommands
     )
     {
         string[] names = ["Database:Key", "Backup:Key"];
-        var made = names
+        var newKeys = names
             .Where(name => string.IsNullOrEmpty(configuration[name]))
             .ToDictionary(name => name, _ => Convert.ToBase64String(RandomNumberGenerator.GetBytes(KeyBytes)));
-        if (made.Count == 0)
+        if (newKeys.Count == 0)
             return 0;
-        foreach (var (name, key) in made)
+        foreach (var (name, key) in newKeys)
             settings.Set(name, key);
         settings.Save();
-        foreach (var (name, key) in made)
+        foreach (var (name, key) in newKeys)
             await output.WriteLineAsync($"  {name} {key}");
         await output.WriteBilingualAsync(
             "Đề nghị chép lại các khóa này và cất ở nơi khác; mất khóa là mất dữ liệu.",
@@ -69,7 +69,7 @@ internal static class UpgradeCommands
         Telemetry.RefusePlainText(configuration);
         if (configuration["Database:Postgres"] is not { Length: > 0 } connection)
             return 0;
-        PostgresSettings.Encrypted(connection);
+        PostgresSettings.WithEncryption(connection);
         try
         {
             await using var storage = new ServiceCollection().AddStorage(configuration).BuildServiceProvider();
@@ -143,9 +143,9 @@ internal static class UpgradeCommands
         return 0;
     }
 
-    private static string WorkflowsOf(string program)
+    private static string WorkflowsOf(string programFolder)
     {
-        var folder = Path.Combine(program, "workflows");
+        var folder = Path.Combine(programFolder, "workflows");
         return Directory.Exists(folder)
             ? folder
             : throw new ConfigurationFaultException(

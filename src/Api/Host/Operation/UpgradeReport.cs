@@ -8,7 +8,7 @@ internal static class UpgradeReport
 {
     private const int MaxNames = 30;
     private const string NoDatabase = "  không đọc được cơ sở dữ liệu / the database cannot be read";
-    private const string Recount =
+    private const string RecountNote =
         "  thời hạn đang chạy được tính lại theo quy định mới / running deadlines are recalculated with the new rules";
 
     /// <summary>
@@ -52,7 +52,7 @@ internal static class UpgradeReport
         "Sau khi nâng cấp, đề nghị người quản trị mở trang Bản cập nhật (/administration/updates).",
         "After the upgrade, ask the administrator to open the Updates page (/administration/updates)."
     );
-    private static readonly Text OwnFolder = new(
+    private static readonly Text UpdateCustomWorkflowsFolder = new(
         "Cấu hình Workflows chỉ đến thư mục riêng, nên các thay đổi trên chưa có hiệu lực. Đề nghị cập nhật thư mục đó.",
         "The Workflows setting points to your own folder, so the changes above do not apply. Update that folder."
     );
@@ -89,8 +89,8 @@ internal static class UpgradeReport
 
     private static string[] ForOffice(UpgradeForecast forecast) =>
         [
-            .. Listed("có hiệu lực ngay / come into force", forecast.InForce),
-            .. Listed(
+            .. ListLine("có hiệu lực ngay / come into force", forecast.InForce),
+            .. ListLine(
                 "cơ quan đã sửa, bản mới chờ ghép / changed by the office, the update waits",
                 [
                     .. forecast.Waiting.Select(update =>
@@ -98,13 +98,13 @@ internal static class UpgradeReport
                     ),
                 ]
             ),
-            .. Listed("bản nháp được giữ, chờ ghép / the draft is kept, to be merged", forecast.Drafts),
-            .. Listed(
+            .. ListLine("bản nháp được giữ, chờ ghép / the draft is kept, to be merged", forecast.Drafts),
+            .. ListLine(
                 "lần nâng cấp trước đã thay bản của cơ quan / an earlier upgrade replaced the office's version",
                 forecast.Replaced
             ),
-            .. Listed("mục cơ quan đã sửa, mặc định nay đổi / overrides whose default changes", forecast.Overrides),
-            .. Listed(
+            .. ListLine("mục cơ quan đã sửa, mặc định nay đổi / overrides whose default changes", forecast.Overrides),
+            .. ListLine(
                 "hồ sơ đang chạy theo bản có lỗi đã được sửa / running cases on a version with a corrected legal fault",
                 [
                     .. forecast
@@ -112,7 +112,7 @@ internal static class UpgradeReport
                         .Select(found => $"{found.Procedure} ({found.Cases})"),
                 ]
             ),
-            Recount,
+            RecountNote,
         ];
 
     private static string FormatChange(int? earlier) =>
@@ -127,14 +127,14 @@ internal static class UpgradeReport
     {
         string[] lines =
         [
-            .. Listed("mới / new", difference.Added),
-            .. Listed("sửa / changed", difference.Changed),
-            .. Listed("bỏ / removed", difference.Removed),
+            .. ListLine("mới / new", difference.Added),
+            .. ListLine("sửa / changed", difference.Changed),
+            .. ListLine("bỏ / removed", difference.Removed),
         ];
         return lines is [] ? [$"{title}: không đổi / unchanged"] : [$"{title}:", .. lines];
     }
 
-    private static string[] Listed(string kind, string[] names)
+    private static string[] ListLine(string kind, string[] names)
     {
         var more = names.Length > MaxNames ? ", …" : "";
         return names is [] ? [] : [$"  {kind} ({names.Length}): {string.Join(", ", names.Take(MaxNames))}{more}"];
@@ -146,7 +146,7 @@ internal static class UpgradeReport
             if (earlierFormat < format)
                 yield return task;
         if (!string.IsNullOrEmpty(configuration["Workflows"]))
-            yield return OwnFolder;
+            yield return UpdateCustomWorkflowsFolder;
         yield return ReviewUpdates;
         yield return RunDoctor;
     }

@@ -122,7 +122,7 @@ internal sealed class HealthJob(HealthWatch watch, Quarantine quarantine) : Watc
 [DisallowConcurrentExecution]
 internal sealed class TidyJob(
     FileStore files,
-    IdempotencyStore answers,
+    IdempotencyStore storedResponses,
     SetbackStore setbacks,
     IDatabase database,
     Quarantine quarantine
@@ -131,7 +131,7 @@ internal sealed class TidyJob(
     protected override async Task RunAsync(CancellationToken cancel)
     {
         await files.DropOrphansAsync(cancel);
-        await answers.DropOldAsync(cancel);
+        await storedResponses.DropOldAsync(cancel);
         await setbacks.DropOldAsync(cancel);
         await database.MaintainAsync(cancel);
     }

@@ -62,18 +62,18 @@ internal static class JobsRegistration
             {
                 quartz.UseInMemoryStore(_ => { });
             }
-            Every<DueJob>(quartz, "due", Tick);
-            Every<OpeningsJob>(quartz, "openings", Tick);
-            Every<AnchorJob>(quartz, "anchor", SlowTick);
-            Every<CountJob>(quartz, "count", SlowTick);
-            Every<RecountJob>(quartz, "recounts", SlowTick);
-            Every<FreezeJob>(quartz, "freeze", Tick);
-            Every<MovedWorkJob>(quartz, "moved-work", Tick);
-            Every<OutboxJob>(quartz, "outbox", Tick);
-            Every<MessageJob>(quartz, "messages", Tick);
-            Every<WebhookJob>(quartz, "webhooks", Tick);
-            Every<HealthJob>(quartz, "health", HealthWatch.Interval);
-            Every<TidyJob>(quartz, "tidy", TidyInterval);
+            ScheduleEvery<DueJob>(quartz, "due", Tick);
+            ScheduleEvery<OpeningsJob>(quartz, "openings", Tick);
+            ScheduleEvery<AnchorJob>(quartz, "anchor", SlowTick);
+            ScheduleEvery<CountJob>(quartz, "count", SlowTick);
+            ScheduleEvery<RecountJob>(quartz, "recounts", SlowTick);
+            ScheduleEvery<FreezeJob>(quartz, "freeze", Tick);
+            ScheduleEvery<MovedWorkJob>(quartz, "moved-work", Tick);
+            ScheduleEvery<OutboxJob>(quartz, "outbox", Tick);
+            ScheduleEvery<MessageJob>(quartz, "messages", Tick);
+            ScheduleEvery<WebhookJob>(quartz, "webhooks", Tick);
+            ScheduleEvery<HealthJob>(quartz, "health", HealthWatch.Interval);
+            ScheduleEvery<TidyJob>(quartz, "tidy", TidyInterval);
         });
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);
         services.AddSingleton<SchedulerWatch>();
@@ -88,7 +88,7 @@ internal static class JobsRegistration
         fault is LockException
         && fault.GetBaseException() is PostgresException { SqlState: PostgresErrorCodes.InFailedSqlTransaction };
 
-    private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan interval)
+    private static void ScheduleEvery<T>(IQuartzBuilder quartz, string name, TimeSpan interval)
         where T : IJob =>
         quartz.ScheduleJob<T>(trigger =>
             trigger

@@ -45,7 +45,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
         var triggers = await scheduler.GetTriggers([.. keys], cancel);
         foreach (var trigger in triggers.OfType<ISimpleTrigger>())
         {
-            NoteTick(trigger);
+            RecordLastFired(trigger);
             var now = time.GetUtcNow();
             // after Quartz has failed to fire a trigger, it never fires that trigger again
             if (trigger.NextFireTimeUtc < now - Interval)
@@ -66,7 +66,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
         await scheduler.ResetTriggerFromErrorState(trigger, cancel);
     }
 
-    private void NoteTick(ITrigger trigger)
+    private void RecordLastFired(ITrigger trigger)
     {
         if (trigger.PreviousFireTimeUtc is not { } fired || lastFired.GetValueOrDefault(trigger.Key) == fired)
             return;

@@ -14,13 +14,13 @@ internal sealed class DelimitedFile(string path, string fileName, TextReading re
 
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
-        var start = reading.Start(path);
+        var start = reading.ReadStart(path);
         using var text = reading.Open(path);
-        var namesSeparator = start is ['s' or 'S', 'e' or 'E', 'p' or 'P', '=', _, '\r' or '\n', ..];
-        if (namesSeparator)
+        var hasSeparatorLine = start is ['s' or 'S', 'e' or 'E', 'p' or 'P', '=', _, '\r' or '\n', ..];
+        if (hasSeparatorLine)
             text.ReadLine();
         var row = new TableFileRow();
-        foreach (var fields in Records(text, namesSeparator ? start[4] : MostFrequentSeparator(start)))
+        foreach (var fields in ReadRecords(text, hasSeparatorLine ? start[4] : MostFrequentSeparator(start)))
         {
             row.Begin(row.Number + 1, hidden: false);
             for (var column = 0; column < fields.Length; column++)
@@ -44,7 +44,7 @@ internal sealed class DelimitedFile(string path, string fileName, TextReading re
     }
 
     /// <summary>Returns the fields of each record. A quote inside an unquoted field is an ordinary character.</summary>
-    internal static IEnumerable<string[]> Records(TextReader text, char separator)
+    internal static IEnumerable<string[]> ReadRecords(TextReader text, char separator)
     {
         var options = new CsvDataReaderOptions
         {

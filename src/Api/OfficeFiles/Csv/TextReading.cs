@@ -10,7 +10,7 @@ internal sealed record TextReading(string Id, Encoding Encoding, FontEncoding Fo
     public static readonly TextReading Western = new("windows-1252", CodePage(1252));
 
     /// <summary>The encodings that a person chooses from when a file is not Unicode.</summary>
-    public static readonly ImmutableArray<TextReading> Old =
+    public static readonly ImmutableArray<TextReading> Legacy =
     [
         new("windows-1258", CodePage(1258)),
         new("tcvn3", Western.Encoding, FontEncoding.Tcvn3),
@@ -18,12 +18,12 @@ internal sealed record TextReading(string Id, Encoding Encoding, FontEncoding Fo
         Western,
     ];
 
-    public static TextReading? Find(string? id) => Old.Add(Unicode).FirstOrDefault(reading => reading.Id == id);
+    public static TextReading? Find(string? id) => Legacy.Add(Unicode).FirstOrDefault(reading => reading.Id == id);
 
     public StreamReader Open(string path) => new(path, Encoding);
 
     /// <summary>The first lines of a file.</summary>
-    public string Start(string path)
+    public string ReadStart(string path)
     {
         using var text = Open(path);
         var start = new char[16_384];

@@ -27,7 +27,7 @@ public sealed record CellStyle
 /// <summary>Writes the styles of a workbook. A style has its own font and fill, so that all three have the same position in their lists.</summary>
 internal static class StyleSheet
 {
-    private const int FirstOwnFormat = 164;
+    private const int FirstCustomFormatId = 164;
 
     /// <summary>Excel reserves the first two fills.</summary>
     private static readonly string[] ReservedFills = ["none", "gray125"];
@@ -37,7 +37,7 @@ internal static class StyleSheet
     {
         var formats = styles.Select(style => style.Format).Except(BuiltInFormats.Keys).ToList();
         var codes = formats.Select(
-            (code, i) => $"<numFmt numFmtId='{FirstOwnFormat + i}' formatCode='{Workbook.EscapeXml(code)}'/>"
+            (code, i) => $"<numFmt numFmtId='{FirstCustomFormatId + i}' formatCode='{Workbook.EscapeXml(code)}'/>"
         );
         var fills = ReservedFills.Select(pattern => $"<fill><patternFill patternType='{pattern}'/></fill>");
         var box = "<border><left style='thin'/><right style='thin'/><top style='thin'/><bottom style='thin'/></border>";
@@ -54,7 +54,7 @@ internal static class StyleSheet
 
         string Cell(CellStyle style, int position)
         {
-            var format = BuiltInFormats.GetValueOrDefault(style.Format, FirstOwnFormat + formats.IndexOf(style.Format));
+            var format = BuiltInFormats.GetValueOrDefault(style.Format, FirstCustomFormatId + formats.IndexOf(style.Format));
             var fill = style.Fill is null ? 0 : ReservedFills.Length + position;
             return $"""
                 <xf numFmtId="{format}" fontId="{position}" fillId="{fill}" borderId="{Bit(style.HasBorder)}"

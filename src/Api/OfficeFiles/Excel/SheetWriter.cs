@@ -7,7 +7,7 @@ public sealed class SheetWriter : IDisposable
     public const int MaxRows = 1_048_576;
 
     /// <summary>Columns of at least this width wrap long texts, so that they are printed in full.</summary>
-    private const double Wide = 40;
+    private const double MinWrapWidth = 40;
 
     private static readonly CellStyle Body = new() { Vertical = "top" };
     private static readonly CellStyle Title = new() { Format = "@", Bold = true };
@@ -25,23 +25,23 @@ public sealed class SheetWriter : IDisposable
         sheet = book.Add(name, new([.. columns.Select(column => column.Width)], above.Count + 1) { IsList = true });
         numberStyles =
         [
-            .. Enum.GetValues<SheetStyle>().Select(style => book.NumberOf(Body with { Format = FormatOf(style) })),
+            .. Enum.GetValues<SheetStyle>().Select(style => book.StyleIndexOf(Body with { Format = FormatOf(style) })),
         ];
         textStyles =
         [
-            .. columns.Select(column => book.NumberOf(Body with { Format = "@", Wraps = column.Width >= Wide })),
+            .. columns.Select(column => book.StyleIndexOf(Body with { Format = "@", Wraps = column.Width >= MinWrapWidth })),
         ];
         foreach (var line in above)
         {
             sheet.BeginRow();
-            sheet.Cell(0, line, book.NumberOf(Title));
+            sheet.Cell(0, line, book.StyleIndexOf(Title));
         }
         sheet.BeginRow();
         foreach (var (i, column) in columns.Index())
-            sheet.Cell(i, column.Title, book.NumberOf(Header));
+            sheet.Cell(i, column.Title, book.StyleIndexOf(Header));
     }
 
-    public void Row(params ReadOnlySpan<SheetValue> values)
+    public void WriteRow(params ReadOnlySpan<SheetValue> values)
     {
         sheet.BeginRow();
         for (var column = 0; column < values.Length; column++)

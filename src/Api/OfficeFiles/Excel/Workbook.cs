@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 namespace Procedures.Api.OfficeFiles.Excel;
 
 /// <summary>Streams an Excel file, one sheet after the other. It holds no rows in memory, so the whole province takes a second.</summary>
-public sealed partial class Workbook(Stream to) : IDisposable
+public sealed partial class Workbook(Stream output) : IDisposable
 {
     public const string ContentType = SheetTypes + ".sheet";
 
@@ -15,7 +15,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
     private const string Relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private const string Package = "http://schemas.openxmlformats.org/package/2006";
 
-    private readonly ZipArchive zip = new(to, ZipArchiveMode.Create, leaveOpen: true);
+    private readonly ZipArchive zip = new(output, ZipArchiveMode.Create, leaveOpen: true);
     private readonly List<CellStyle> styles = [new()];
     private readonly List<Worksheet> sheets = [];
 
@@ -29,14 +29,14 @@ public sealed partial class Workbook(Stream to) : IDisposable
     }
 
     /// <summary>Returns the index by which cells refer to a style. A new style is added first.</summary>
-    public int NumberOf(CellStyle style)
+    public int StyleIndexOf(CellStyle style)
     {
         if (!styles.Contains(style))
             styles.Add(style);
         return styles.IndexOf(style);
     }
 
-    internal int Quoted(int style) => NumberOf(styles[style] with { IsQuoted = true });
+    internal int QuotedStyleIndexOf(int style) => StyleIndexOf(styles[style] with { IsQuoted = true });
 
     /// <summary>Completes the workbook; without it the file cannot be opened.</summary>
     public void Dispose()
@@ -56,14 +56,14 @@ public sealed partial class Workbook(Stream to) : IDisposable
         WriteRelations("xl/_rels/workbook.xml.rels", toSheets + Relation("styles", "styles", "styles.xml"));
         WriteRelations("_rels/.rels", Relation("book", "officeDocument", "xl/workbook.xml"));
 
-        var sheetTypes = ForSheets((_, n) => TypeOf($"worksheets/sheet{n}", "worksheet"));
+        var sheetTypes = ForSheets((_, n) => ContentTypeOverride($"worksheets/sheet{n}", "worksheet"));
         WritePart(
             "[Content_Types].xml",
             $"""
             <Types xmlns="{Package}/content-types">
             <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
             <Default Extension="xml" ContentType="application/xml"/>
-            {TypeOf("workbook", "sheet.main")}{sheetTypes}{TypeOf("styles", "styles")}
+            {ContentTypeOverride("workbook", "sheet.main")}{sheetTypes}{ContentTypeOverride("styles", "styles")}
             </Types>
             """
         );
@@ -78,7 +78,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
     private static string Relation(string id, string type, string target) =>
         $"""<Relationship Id="{id}" Type="{Relations}/{type}" Target="{target}"/>""";
 
-    private static string TypeOf(string part, string type) =>
+    private static string ContentTypeOverride(string part, string type) =>
         $"""<Override PartName="/xl/{part}.xml" ContentType="{SheetTypes}.{type}+xml"/>""";
 
     private void WriteRelations(string entry, string relations) =>
@@ -102,7 +102,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
     private static string ValidSheetName(string name)
     {
         const int MaxNameLength = 31;
-        var allowed = Spelling.Cut(ForbiddenInSheetName().Replace(name, " "), MaxNameLength).Trim(' ', '\'');
+        var allowed = Spelling.Truncate(ForbiddenInSheetName().Replace(name, " "), MaxNameLength).Trim(' ', '\'');
         return allowed.Length > 0 ? allowed : "Danh sách";
     }
 

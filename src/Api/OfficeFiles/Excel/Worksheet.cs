@@ -65,15 +65,15 @@ public sealed partial class Worksheet
         else if (Clean(value.Text) is { Length: > 0 } text)
         {
             var looksLikeFormula = text[0] is '=' or '+' or '-' or '@' or '\t' or '\r' or '\n';
-            var asText = looksLikeFormula ? book.Quoted(style) : style;
-            Write(column, asText, " t=\"inlineStr\"><is><t xml:space=\"preserve\">", text, "</t></is></c>");
+            var textStyle = looksLikeFormula ? book.QuotedStyleIndexOf(style) : style;
+            Write(column, textStyle, " t=\"inlineStr\"><is><t xml:space=\"preserve\">", text, "</t></is></c>");
         }
         else
             Write(column, style, "/>", "", "");
     }
 
     /// <summary>Writes a formula with its result, for programs that do not calculate formulas.</summary>
-    public void Formula(int column, string formula, SheetValue result, int style)
+    public void WriteFormula(int column, string formula, SheetValue result, int style)
     {
         var opening = result.NumberText is null ? " t=\"str\"><f>" : "><f>";
         Write(
@@ -151,9 +151,9 @@ public sealed partial class Worksheet
             text = string.Concat(
                 text.EnumerateRunes().Where(rune => rune.Value >= 0x10000 || XmlConvert.IsXmlChar((char)rune.Value))
             );
-        return text.Contains("_x", StringComparison.Ordinal) ? Escape().Replace(text, "_x005F_x$1_") : text;
+        return text.Contains("_x", StringComparison.Ordinal) ? CharacterCode().Replace(text, "_x005F_x$1_") : text;
     }
 
     [GeneratedRegex("_x([0-9A-Fa-f]{4})_", RegexOptions.CultureInvariant)]
-    private static partial Regex Escape();
+    private static partial Regex CharacterCode();
 }

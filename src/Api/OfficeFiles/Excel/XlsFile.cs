@@ -100,7 +100,7 @@ internal sealed class XlsFile : TableFile
         }
         catch (InvalidPasswordException)
         {
-            throw new UnreadableException(ReadRefusals.Locked);
+            throw new UnreadableException(ReadRefusals.PasswordProtected);
         }
         catch (Exception damage) when (damage is not OutOfMemoryException)
         {

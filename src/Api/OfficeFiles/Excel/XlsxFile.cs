@@ -20,7 +20,7 @@ internal sealed partial class XlsxFile : TableFile
     private readonly Dictionary<int, string> headers = [];
     private readonly XlsxStrings strings = new();
     private readonly XlsxStyles styles = new();
-    private readonly bool since1904;
+    private readonly bool usesDatesFrom1904;
 
     public XlsxFile(string path)
     {
@@ -37,13 +37,13 @@ internal sealed partial class XlsxFile : TableFile
             .ToDictionary(link => link.Id, link => link.Target);
         var stylesPart = links.Find(link => link.Is("styles"))?.Target ?? "xl/styles.xml";
         var stringsPart = links.Find(link => link.Is("sharedStrings"))?.Target ?? "xl/sharedStrings.xml";
-        using (var xml = XlsxParts.OpenSmallPart(Part(zip, workbook)))
+        using (var xml = XlsxParts.OpenSmallPart(RequirePart(zip, workbook)))
             while (xml.Read())
                 if (xml is { NodeType: XmlNodeType.Element, LocalName: "workbookPr" })
-                    since1904 = xml.GetAttribute("date1904") is "1" or "true";
+                    usesDatesFrom1904 = xml.GetAttribute("date1904") is "1" or "true";
                 else if (
                     xml is { NodeType: XmlNodeType.Element, LocalName: "sheet" }
-                    && targets.TryGetValue(Relation(xml), out var entry)
+                    && targets.TryGetValue(ReadRelationshipId(xml), out var entry)
                 )
                     sheets.Add(
                         (
@@ -55,10 +55,10 @@ internal sealed partial class XlsxFile : TableFile
                         )
                     );
         if (XlsxParts.Find(zip, stylesPart) is not null)
-            using (var xml = XlsxParts.OpenSmallPart(Part(zip, stylesPart)))
+            using (var xml = XlsxParts.OpenSmallPart(RequirePart(zip, stylesPart)))
                 styles = XlsxStyles.Read(xml);
         if (XlsxParts.Find(zip, stringsPart) is not null)
-            using (var xml = BoundedXml.Open(Part(zip, stringsPart)))
+            using (var xml = BoundedXml.Open(RequirePart(zip, stringsPart)))
                 strings = XlsxStrings.Read(xml);
         Sheets = [.. sheets.Select(sheet => sheet.Name)];
     }
@@ -72,7 +72,7 @@ internal sealed partial class XlsxFile : TableFile
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
         using var zip = ZipFile.OpenRead(path);
-        using var xml = BoundedXml.Open(Part(zip, sheets[sheet].Entry));
+        using var xml = BoundedXml.Open(RequirePart(zip, sheets[sheet].Entry));
         var row = new TableFileRow();
         var text = new XmlText();
         var sheetMerges = new List<MergedRange>();
@@ -157,7 +157,7 @@ internal sealed partial class XlsxFile : TableFile
                     int.TryParse(raw, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                     && strings[number] is var shared
                     && !string.IsNullOrWhiteSpace(shared)
-                        ? new Cell(CellKind.Text, Unescaped(shared), Indent: style.Indent)
+                        ? new Cell(CellKind.Text, Unescape(shared), Indent: style.Indent)
                         : default;
             else if (type == 'e')
                 cell = new Cell(CellKind.Error, raw.ToString());
@@ -165,11 +165,11 @@ internal sealed partial class XlsxFile : TableFile
                 type != 'n'
                 || !double.TryParse(raw, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
             )
-                cell = new Cell(CellKind.Text, Unescaped(raw.ToString()), Indent: style.Indent);
+                cell = new Cell(CellKind.Text, Unescape(raw.ToString()), Indent: style.Indent);
             else if (style.Day is { } shown)
-                cell = new Cell(CellKind.Day, raw.ToString(), value + (since1904 ? DaysFrom1900To1904 : 0), shown);
+                cell = new Cell(CellKind.Day, raw.ToString(), value + (usesDatesFrom1904 ? DaysFrom1900To1904 : 0), shown);
             else
-                cell = new Cell(CellKind.Number, Digits(raw, value), value, Indent: style.Indent)
+                cell = new Cell(CellKind.Number, WithoutExponent(raw, value), value, Indent: style.Indent)
                 {
                     Format = styles.FormatOf(style),
                 };
@@ -178,15 +178,15 @@ internal sealed partial class XlsxFile : TableFile
     }
 
     // 9.9066900001E10 is how some programs write 99066900001
-    private static string Digits(ReadOnlySpan<char> raw, double value) =>
+    private static string WithoutExponent(ReadOnlySpan<char> raw, double value) =>
         raw.ContainsAny('E', 'e') && Math.Abs(value) < 1e15
             ? ((decimal)value).ToString(CultureInfo.InvariantCulture)
             : raw.ToString();
 
     /// <summary>Decodes the character codes that Excel writes for characters that XML does not allow.</summary>
-    private static string Unescaped(string text) =>
+    private static string Unescape(string text) =>
         text.Contains("_x", StringComparison.Ordinal)
-            ? Escaped()
+            ? CharacterCode()
                 .Replace(text, letter =>
                     (
                         (char)int.Parse(letter.Groups[1].Value, NumberStyles.HexNumber, CultureInfo.InvariantCulture)
@@ -195,12 +195,12 @@ internal sealed partial class XlsxFile : TableFile
             : text;
 
     [GeneratedRegex("_x([0-9A-Fa-f]{4})_", RegexOptions.CultureInvariant)]
-    private static partial Regex Escaped();
+    private static partial Regex CharacterCode();
 
-    private static ZipArchiveEntry Part(ZipArchive zip, string name) =>
+    private static ZipArchiveEntry RequirePart(ZipArchive zip, string name) =>
         XlsxParts.Find(zip, name) ?? throw new UnreadableException(ReadRefusals.Damaged);
 
-    private static string Relation(XmlReader xml)
+    private static string ReadRelationshipId(XmlReader xml)
     {
         var id = "";
         while (xml.MoveToNextAttribute())

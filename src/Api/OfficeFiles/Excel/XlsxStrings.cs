@@ -12,17 +12,17 @@ internal sealed class XlsxStrings
 {
     private const int MaxBytes = 256_000_000;
 
-    private readonly List<int> ends = [];
+    private readonly List<int> endOffsets = [];
     private byte[] bytes = [];
-    private int used;
+    private int usedBytes;
 
     public string this[int number] =>
-        number < 0 || number >= ends.Count
+        number < 0 || number >= endOffsets.Count
             ? ""
             : Encoding.UTF8.GetString(
                 bytes,
-                number == 0 ? 0 : ends[number - 1],
-                ends[number] - (number == 0 ? 0 : ends[number - 1])
+                number == 0 ? 0 : endOffsets[number - 1],
+                endOffsets[number] - (number == 0 ? 0 : endOffsets[number - 1])
             );
 
     public static XlsxStrings Read(XmlReader xml)
@@ -37,13 +37,13 @@ internal sealed class XlsxStrings
 
     private void Add(ReadOnlySpan<char> text)
     {
-        var needed = used + Encoding.UTF8.GetMaxByteCount(text.Length);
-        if (needed + ends.Count * sizeof(int) > MaxBytes)
+        var needed = usedBytes + Encoding.UTF8.GetMaxByteCount(text.Length);
+        if (needed + endOffsets.Count * sizeof(int) > MaxBytes)
             throw new UnreadableException(ReadRefusals.TooMuchText);
         if (needed > bytes.Length)
             Array.Resize(ref bytes, Math.Max(needed, bytes.Length + Math.Max(bytes.Length / 2, 65_536)));
-        used += Encoding.UTF8.GetBytes(text, bytes.AsSpan(used));
-        ends.Add(used);
+        usedBytes += Encoding.UTF8.GetBytes(text, bytes.AsSpan(usedBytes));
+        endOffsets.Add(usedBytes);
     }
 }
 

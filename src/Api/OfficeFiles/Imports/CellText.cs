@@ -64,12 +64,12 @@ public static class CellText
     /// Converts "SIU H’MẪU" to "Siu H’Mẫu". Returns null if the name is not all in capitals.
     /// Old fonts have no capitals with diacritics, so "NGUYễN" counts as capitals.
     /// </summary>
-    public static string? FromCapitals(string name, FontEncoding letters = FontEncoding.Unicode)
+    public static string? FromCapitals(string name, FontEncoding font = FontEncoding.Unicode)
     {
         var upperCount = 0;
         var lowerCount = 0;
         foreach (var letter in name)
-            if (letters == FontEncoding.Tcvn3 && letter > '~')
+            if (font == FontEncoding.Tcvn3 && letter > '~')
                 continue;
             else if (char.IsUpper(letter))
                 upperCount++;

@@ -18,19 +18,19 @@ internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
     {
         for (var column = 0; column < row.Width; column++)
             if (values[column] is not { Count: MaxExamples } && !row[column].IsEmpty && IsData(row))
-                (values[column] ??= []).Add(plan.Printed(row[column]));
+                (values[column] ??= []).Add(plan.DisplayText(row[column]));
     }
 
     /// <summary>The columns that have values, each with its meaning.</summary>
     public IEnumerable<ListColumn> Columns =>
-        from column in ColumnMeanings.Name(
+        from column in ColumnMeanings.NameColumns(
             plan.Header.Titles,
             Array.FindLastIndex(values, list => list is not null) + 1
         )
         where values[column.Position] is not null
         select column with
         {
-            Meaning = plan.Header.Meanings.GetValueOrDefault(column.Position) ?? MeaningOfRest(column),
+            Meaning = plan.Header.Meanings.GetValueOrDefault(column.Position) ?? DefaultMeaningOf(column),
         };
 
     public ReadColumn Describe(ListColumn column) =>
@@ -50,7 +50,7 @@ internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
     /// In a list of members, a column without a meaning is kept as a custom detail. It is ignored if it has identity or
     /// card numbers, which the register stores only as hashes.
     /// </summary>
-    private string MeaningOfRest(ListColumn column)
+    private string DefaultMeaningOf(ListColumn column)
     {
         var isSecretNumber =
             ColumnTitles.Match(column.Title, kind).Field is ImportField.PersonalId or ImportField.CardNumber

@@ -19,7 +19,7 @@ public static class ColumnMeanings
 
     private const int MaxTitleLength = 100;
 
-    private static readonly (ImportField Field, Text Label)[] OfMembers =
+    private static readonly (ImportField Field, Text Label)[] MemberFields =
     [
         (ImportField.Name, new("Họ và tên", "Full name")),
         (ImportField.FamilyName, new("Họ và chữ đệm", "Family and middle names")),
@@ -43,7 +43,7 @@ public static class ColumnMeanings
         (ImportField.Order, new("Số thứ tự", "Row number")),
     ];
 
-    private static readonly (ImportField Field, Text Label)[] OfOrganisations =
+    private static readonly (ImportField Field, Text Label)[] OrganisationFields =
     [
         (ImportField.Name, new("Tên tổ chức đảng", "Name")),
         (ImportField.NameEn, new("Tên tiếng Anh", "English name")),
@@ -95,12 +95,12 @@ public static class ColumnMeanings
     }
 
     /// <summary>Gives each column its id and a title that no other column has.</summary>
-    internal static ListColumn[] Name(IReadOnlyList<string> titles, int width)
+    internal static ListColumn[] NameColumns(IReadOnlyList<string> titles, int width)
     {
         var seen = new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase);
-        return [.. Enumerable.Range(0, Math.Max(width, titles.Count)).Select(Named)];
+        return [.. Enumerable.Range(0, Math.Max(width, titles.Count)).Select(CreateColumn)];
 
-        ListColumn Named(int column)
+        ListColumn CreateColumn(int column)
         {
             var title = titles.ElementAtOrDefault(column) ?? "";
             if (title.Length == 0)
@@ -114,7 +114,7 @@ public static class ColumnMeanings
     }
 
     private static (ImportField Field, Text Label)[] FieldsOf(ListKind kind) =>
-        kind == ListKind.Members ? OfMembers : OfOrganisations;
+        kind == ListKind.Members ? MemberFields : OrganisationFields;
 
     /// <summary>The key leaves out "Trình độ", which lists often put above several columns.</summary>
     private static string DetailKey(string title) =>

@@ -45,7 +45,7 @@ public sealed record SheetPlan(
         cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, font ?? Encoding));
 
     /// <summary>As <see cref="Text"/>, but a date is written out.</summary>
-    public string Printed(in Cell cell, FontEncoding? font = null) =>
+    public string DisplayText(in Cell cell, FontEncoding? font = null) =>
         cell.Kind == CellKind.Day && DateParser.ParseNumber(cell.Number, cell.Shown) is { } day
             ? day.ToString()
             : Text(cell, font);
@@ -118,7 +118,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             MarksFullMembers |= isDate && field == ImportField.OfficialDate;
         }
         if (header[ImportField.State] is >= 0 and var state && !row[state].IsEmpty)
-            MarksFullMembers |= MemberWords.State(plan.Text(row[state])) is { State: not null };
+            MarksFullMembers |= MemberWords.ParseStatus(plan.Text(row[state])) is { State: not null };
         // the last person in a list may have no dates, but still has a row number
         var continuesList =
             plan.LastRow == row.Number - 1
@@ -147,7 +147,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
                 : DateParser.Parse(text, today);
         if (days is not [var day, ..])
         {
-            if (cell.Kind == CellKind.Day || DateParser.MonthFirst(text, today) is null)
+            if (cell.Kind == CellKind.Day || DateParser.ParseIfOnlyMonthFirst(text, today) is null)
                 return false;
             column.MonthFirst++;
             return true;
@@ -189,7 +189,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
     /// One program wrote all dates of a file. If some can only have the month first and none can only have the day first,
     /// every column is read with the month first, and the office is asked once.
     /// </summary>
-    public static void AgreeOnOrder(IReadOnlyCollection<ColumnSurvey> sheets)
+    public static void DecideDateOrder(IReadOnlyCollection<ColumnSurvey> sheets)
     {
         var all = sheets.SelectMany(sheet => sheet.columns.Values).ToArray();
         var hasMonthFirst = all.Any(column => column.MonthFirst > 0);

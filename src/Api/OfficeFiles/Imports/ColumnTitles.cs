@@ -52,7 +52,7 @@ public enum ImportField
 internal static class ColumnTitles
 {
     /// <summary>The columns of a member list that mean the same in every table about people.</summary>
-    private static readonly ImportField[] InAnyTable =
+    private static readonly ImportField[] FieldsInAnyTable =
     [
         ImportField.Name,
         ImportField.BirthDate,
@@ -72,7 +72,7 @@ internal static class ColumnTitles
     };
 
     /// <summary>In each line, the first title is the one that we use. The others are its alternatives.</summary>
-    private static readonly string[][] OfRecords =
+    private static readonly string[][] RecordTitles =
     [
         .. new[]
         {
@@ -88,7 +88,7 @@ internal static class ColumnTitles
         }.Select(titles => Array.ConvertAll(titles.Split('|'), KeyOf)),
     ];
 
-    private static readonly FrozenDictionary<string, (ImportField Field, int Rank)> OfMembers = Table(
+    private static readonly FrozenDictionary<string, (ImportField Field, int Rank)> MemberTitles = Table(
         (ImportField.Order, "STT|TT|Số TT|Số thứ tự|No"),
         (ImportField.Remark, "Ghi chú"),
         (
@@ -140,7 +140,7 @@ internal static class ColumnTitles
         (ImportField.Email, "Thư điện tử|Email|E-mail|Địa chỉ email|Địa chỉ thư điện tử|Hộp thư điện tử")
     );
 
-    private static readonly FrozenDictionary<string, (ImportField Field, int Rank)> OfOrganisations = Table(
+    private static readonly FrozenDictionary<string, (ImportField Field, int Rank)> OrganisationTitles = Table(
         (ImportField.Order, "STT|TT|Số TT|Số thứ tự|No"),
         (ImportField.Remark, "Ghi chú"),
         (
@@ -164,7 +164,7 @@ internal static class ColumnTitles
     /// <summary>Returns the field that a title means and the rank of the match. 0 is the best match.</summary>
     public static (ImportField Field, int Rank) Match(string title, ListKind kind)
     {
-        var table = kind == ListKind.Members ? OfMembers : OfOrganisations;
+        var table = kind == ListKind.Members ? MemberTitles : OrganisationTitles;
         if (
             !table.TryGetValue(CellText.Key(title), out var found)
             && title.IndexOf('(', StringComparison.Ordinal) is > 0 and var bracket
@@ -177,12 +177,12 @@ internal static class ColumnTitles
     }
 
     /// <summary>The other usual titles of a column in any table. They are normalised by <see cref="KeyOf"/>.</summary>
-    public static IEnumerable<string> OthersFor(string label)
+    public static IEnumerable<string> AlternativesFor(string label)
     {
         var key = KeyOf(label);
-        var ofMembers = Alternatives(OfMembers, InAnyTable);
-        var ofOrganisations = Alternatives(OfOrganisations, [ImportField.Name, ImportField.Code]);
-        var ofRecords = OfRecords.Where(titles => titles[0] == key).SelectMany(titles => titles);
+        var ofMembers = Alternatives(MemberTitles, FieldsInAnyTable);
+        var ofOrganisations = Alternatives(OrganisationTitles, [ImportField.Name, ImportField.Code]);
+        var ofRecords = RecordTitles.Where(titles => titles[0] == key).SelectMany(titles => titles);
         return ofMembers.Concat(ofOrganisations).Concat(ofRecords);
 
         // only a field's first two titles identify it for sure: "Đơn vị" may be anything

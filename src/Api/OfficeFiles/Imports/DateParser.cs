@@ -67,7 +67,7 @@ internal static partial class DateParser
             : null;
 
     /// <summary>A date that can only have been written with the month first, as Excel does in other countries: "6/14/1966".</summary>
-    public static KnownDay? MonthFirst(string text, DateOnly today)
+    public static KnownDay? ParseIfOnlyMonthFirst(string text, DateOnly today)
     {
         var parts = text.Split(' ')[0].Split('/', '-', '.');
         return
@@ -147,45 +147,45 @@ internal static partial class DateParser
         return numbers switch
         {
             [var number] when monthNameIndex is null => ParseDigitsOnly(number.Value, number.Digits, today),
-            [var year, var month] when year.Digits == 4 && month.Digits <= 2 => Day(0, month.Value, year.Value),
-            [var month, var year] when year.Digits == 4 || (year.Digits == 2 && year.Value > 12) => Day(
+            [var year, var month] when year.Digits == 4 && month.Digits <= 2 => CreateDate(0, month.Value, year.Value),
+            [var month, var year] when year.Digits == 4 || (year.Digits == 2 && year.Value > 12) => CreateDate(
                 0,
                 month.Value,
-                Year(year, today)
+                FullYear(year, today)
             ),
-            [var year, var month, var day] when year.Digits == 4 => Day(day.Value, month.Value, year.Value),
-            [var month, var day, var year] when monthNameIndex == 0 => Day(day.Value, month.Value, Year(year, today)),
-            [var day, var month, var year] when year.Digits is 2 or 4 => Day(day.Value, month.Value, Year(year, today)),
+            [var year, var month, var day] when year.Digits == 4 => CreateDate(day.Value, month.Value, year.Value),
+            [var month, var day, var year] when monthNameIndex == 0 => CreateDate(day.Value, month.Value, FullYear(year, today)),
+            [var day, var month, var year] when year.Digits is 2 or 4 => CreateDate(day.Value, month.Value, FullYear(year, today)),
             _ => null,
         };
     }
 
-    private static int Year((int Value, int Digits) year, DateOnly today) =>
+    private static int FullYear((int Value, int Digits) year, DateOnly today) =>
         year.Digits > 2 ? year.Value : year.Value + (2000 + year.Value > today.Year ? 1900 : 2000);
 
     // 1961, 61, 01051996, 1051996 (its zero lost), 010596, 19960501, 041988, or a day as Excel counts it
     private static KnownDay? ParseDigitsOnly(int number, int digits, DateOnly today) =>
         digits switch
         {
-            2 => Day(0, 0, Year((number, 2), today)),
-            4 when number is >= FirstYear and <= LastYear => Day(0, 0, number),
+            2 => CreateDate(0, 0, FullYear((number, 2), today)),
+            4 when number is >= FirstYear and <= LastYear => CreateDate(0, 0, number),
             4 or 5 => ParseNumber(number),
-            6 => Day(number / 10_000, number / 100 % 100, Year((number % 100, 2), today), whole: true)
-                ?? Day(0, number / 10_000, number % 10_000, monthKnown: true),
-            7 or 8 => Day(number / 1_000_000, number / 10_000 % 100, number % 10_000, whole: true)
-                ?? Day(number % 100, number / 100 % 100, number / 10_000, whole: true),
+            6 => CreateDate(number / 10_000, number / 100 % 100, FullYear((number % 100, 2), today), requiresFullDate: true)
+                ?? CreateDate(0, number / 10_000, number % 10_000, requiresMonth: true),
+            7 or 8 => CreateDate(number / 1_000_000, number / 10_000 % 100, number % 10_000, requiresFullDate: true)
+                ?? CreateDate(number % 100, number / 100 % 100, number / 10_000, requiresFullDate: true),
             _ => null,
         };
 
     /// <summary>Builds a date. Zeros mean unknown parts: 00/00/1961.</summary>
-    private static KnownDay? Day(int day, int month, int year, bool whole = false, bool monthKnown = false)
+    private static KnownDay? CreateDate(int day, int month, int year, bool requiresFullDate = false, bool requiresMonth = false)
     {
         if (
             year is < FirstYear or > LastYear
             || month is < 0 or > 12
             || day < 0
-            || (whole && (day == 0 || month == 0))
-            || (monthKnown && month == 0)
+            || (requiresFullDate && (day == 0 || month == 0))
+            || (requiresMonth && month == 0)
         )
             return null;
         if (month == 0)

@@ -24,5 +24,5 @@ public static class DayCells
     public static int FindMonthFirst(Cell[] column, DateOnly latest) =>
         column.Any(cell => DateParser.IsNumeric(cell.Text) && Read(cell, latest) is { Day: > 12 })
             ? -1
-            : Array.FindIndex(column, cell => DateParser.MonthFirst(cell.Text, latest) is not null);
+            : Array.FindIndex(column, cell => DateParser.ParseIfOnlyMonthFirst(cell.Text, latest) is not null);
 }

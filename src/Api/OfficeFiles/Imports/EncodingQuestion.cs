@@ -20,8 +20,8 @@ public static class EncodingQuestion
 
     internal static ReadQuestion Create(string path, ListKind kind)
     {
-        TableFile[] files = [.. TextReading.Old.Select(reading => FileKinds.Open(path, "", reading))];
-        var header = files.Select(file => NameTitle(file, kind)).FirstOrDefault(place => place is not null);
+        TableFile[] files = [.. TextReading.Legacy.Select(reading => FileKinds.Open(path, "", reading))];
+        var header = files.Select(file => FindNameColumnHeader(file, kind)).FirstOrDefault(place => place is not null);
         var titles = files.SelectMany(file =>
             file.Rows(0).Take(Headers.SearchedRows).TakeWhile(row => row.Number != header?.Row).SelectMany(Texts)
         );
@@ -30,7 +30,7 @@ public static class EncodingQuestion
         return new(
             Id,
             new("Cách đọc nào cho tên đúng?", "Which reading shows the names correctly?"),
-            [.. TextReading.Old.Zip(files, ChoiceOf)]
+            [.. TextReading.Legacy.Zip(files, ChoiceOf)]
         );
 
         ReadChoice ChoiceOf(TextReading reading, TableFile file)
@@ -43,13 +43,13 @@ public static class EncodingQuestion
                 .Where(text => !Ascii.IsValid(text))
                 .Distinct()
                 .Take(ShownNames)
-                .Select(text => Spelling.Cut(text, MaxNameLength));
-            var words = string.Join(", ", examples);
-            return new(reading.Id, new(words, words));
+                .Select(text => Spelling.Truncate(text, MaxNameLength));
+            var label = string.Join(", ", examples);
+            return new(reading.Id, new(label, label));
         }
     }
 
-    private static (int Row, int Column)? NameTitle(TableFile file, ListKind kind)
+    private static (int Row, int Column)? FindNameColumnHeader(TableFile file, ListKind kind)
     {
         foreach (var row in file.Rows(0).Take(Headers.SearchedRows))
         foreach (var (column, title) in Texts(row).Index())

@@ -37,7 +37,7 @@ public static class FaultyRows
                     )
                         values[at] = row.Values[column];
                 values[^1] = reasons[row.At];
-                writer.Row(values);
+                writer.WriteRow(values);
             }
             writer ??= new SheetWriter(to, Reason, [new SheetColumn(Reason, 60)]);
         }

@@ -17,7 +17,7 @@ internal static partial class FileKinds
     {
         if (new FileInfo(path).Length > ListFiles.MaxBytes)
             throw new UnreadableException(ReadRefusals.TooLarge);
-        var head = Head(path);
+        var head = ReadFirstBytes(path);
         if (head.AsSpan().StartsWith("PK"u8))
             return OpenZip(path);
         // the container of Office before 2007; a workbook with a password is put into one as well
@@ -26,7 +26,7 @@ internal static partial class FileKinds
         // Excel 4 and earlier wrote their records without a container
         if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
             return new XlsFile(path);
-        var start = reading.Start(path).TrimStart();
+        var start = reading.ReadStart(path).TrimStart();
         if (
             start.Length == 0
             || start.Contains('\0', StringComparison.Ordinal)
@@ -48,7 +48,7 @@ internal static partial class FileKinds
     [GeneratedRegex(@"(?<![\w./])\p{L}{1,5}\?{1,2}(\p{L}{1,2}\b| \p{L})")]
     private static partial Regex WordWithLostLetter();
 
-    private static byte[] Head(string path)
+    private static byte[] ReadFirstBytes(string path)
     {
         using var file = File.OpenRead(path);
         var head = new byte[HeadLength];
@@ -63,7 +63,7 @@ internal static partial class FileKinds
     {
         var content = File.ReadAllBytes(path);
         if (HasPart("EncryptedPackage"))
-            throw new UnreadableException(ReadRefusals.Locked);
+            throw new UnreadableException(ReadRefusals.PasswordProtected);
         return HasPart("Workbook") || HasPart("Book")
             ? new XlsFile(path)
             : throw new UnreadableException(ReadRefusals.NoTable);
@@ -76,13 +76,13 @@ internal static partial class FileKinds
         using (var zip = ZipFile.OpenRead(path))
         {
             if (zip.Entries.Any(entry => entry.IsEncrypted))
-                throw new UnreadableException(ReadRefusals.Locked);
+                throw new UnreadableException(ReadRefusals.PasswordProtected);
             if (XlsxParts.Workbook(zip) is null)
                 throw new UnreadableException(
                     zip.GetEntry("xl/workbook.bin") is not null
                     || zip.GetEntry("mimetype") is not null
                     || zip.GetEntry("Index/Document.iwa") is not null
-                        ? ReadRefusals.OtherOffice
+                        ? ReadRefusals.OtherSpreadsheetFormat
                         : ReadRefusals.NoTable
                 );
         }

@@ -61,10 +61,10 @@ public sealed class Findings
             known.People + 1
         );
 
-    public ImmutableArray<ReadNote> Notes()
+    public ImmutableArray<ReadNote> BuildNotes()
     {
         var notes = ImmutableArray.CreateBuilder<ReadNote>();
-        void Note(Occurrences count, string id, string vi, string en)
+        void AddNote(Occurrences count, string id, string vi, string en)
         {
             if (count.Times > 0)
                 notes.Add(new ReadNote(id, new Text(vi, en)));
@@ -73,61 +73,61 @@ public sealed class Findings
         var mismatches =
             string.Join(", ", NumberWrongRows.Take(MaxNamed)) + (NumberWrongRows.Count > MaxNamed ? " …" : "");
         var font = Encoding == FontEncoding.Vni ? "VNI" : "ABC";
-        Note(
+        AddNote(
             OldFont,
             Encoding == FontEncoding.Vni ? "font-vni" : "font-tcvn3",
             $"Tệp gõ bằng phông chữ {font}; đã chuyển sang Unicode. Ví dụ: {OldFont.First}.",
             $"The file uses an old font ({font}) and was converted to Unicode. For example: {OldFont.First}."
         );
-        Note(
+        AddNote(
             Capitals,
             "capitals",
             $"Tên viết hoa đã chuyển thành “{Capitals.First}”.",
             $"Names in capitals were converted, for example to “{Capitals.First}”."
         );
-        Note(
+        AddNote(
             PartialBirth,
             "partial-date",
             $"{PartialBirth.Times} người chỉ có năm sinh; giữ nguyên như vậy.",
             $"{Plural.Format(PartialBirth.Times, "person has", "people have")} only a year of birth. This was left unchanged."
         );
-        Note(
+        AddNote(
             PartialJoin,
             "partial-join-date",
             $"{PartialJoin.Times} người chỉ có năm vào Đảng; giữ nguyên như vậy.",
             $"{Plural.Format(PartialJoin.Times, "person has", "people have")} only a year of admission. This was left unchanged."
         );
-        Note(
+        AddNote(
             PersonalZeros,
             "zeros-restored",
             $"Đã thêm lại số 0 ở đầu cho {PersonalZeros.Times} số định danh.",
             $"Leading zeros were restored in {Plural.Format(PersonalZeros.Times, "identity number")}."
         );
-        Note(
+        AddNote(
             CardZeros,
             "card-zeros-restored",
             $"Đã thêm lại số 0 ở đầu cho {CardZeros.Times} số thẻ đảng viên.",
             $"Leading zeros were restored in {Plural.Format(CardZeros.Times, "card number")}."
         );
-        Note(
+        AddNote(
             CutNumbers,
             "number-cut",
             $"Excel đã rút gọn {CutNumbers.Times} số; những số này không dùng được. Định dạng cột là Văn bản rồi chép lại.",
             $"Excel truncated {Plural.Format(CutNumbers.Times, "number")}, which cannot be used. Format the column as Text and copy the data again."
         );
-        Note(
+        AddNote(
             OldCards,
             "old-card",
             $"{OldCards.Times} người có số chứng minh nhân dân cũ (9 số); không dùng được.",
             $"{Plural.Format(OldCards.Times, "person has", "people have")} an old 9-digit identity card number, which cannot be used."
         );
-        Note(
+        AddNote(
             FormulaErrors,
             "formula-error",
             $"{FormulaErrors.Times} ô công thức bị lỗi được coi là trống: {FormulaErrors.First}.",
             $"{Plural.Format(FormulaErrors.Times, "formula error was", "formula errors were")} treated as blank: {FormulaErrors.First}."
         );
-        Note(
+        AddNote(
             Duplicates,
             "row-twice",
             Duplicates.Times == 1
@@ -135,13 +135,13 @@ public sealed class Findings
                 : $"{Duplicates.First}, và {Duplicates.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
             $"{Plural.Format(Duplicates.Times, "duplicate row was", "duplicate rows were")} ignored."
         );
-        Note(
+        AddNote(
             NumberWrong,
             "number-and-birth",
             $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {mismatches}.",
             $"The identity number does not match the year of birth or sex in {Plural.Format(NumberWrong.Times, "row")}: {mismatches}."
         );
-        Note(
+        AddNote(
             Provisional,
             "provisional-codes",
             $"Tệp không có mã tổ chức đảng; đã đặt mã tạm cho {Provisional.Times} tổ chức.",

@@ -29,16 +29,16 @@ internal static class OldFonts
     private static readonly FrozenDictionary<char, char> Tcvn3 = Tcvn3Typed
         .Zip(Tcvn3Decoded)
         .ToFrozenDictionary(pair => pair.First, pair => pair.Second);
-    private static readonly FrozenDictionary<char, char> Single = VniSingles
+    private static readonly FrozenDictionary<char, char> VniSingleLetters = VniSingles
         .Split(' ')
         .ToFrozenDictionary(pair => pair[0], pair => pair[1]);
-    private static readonly FrozenDictionary<(char, char), char> Pairs = VniPairs
+    private static readonly FrozenDictionary<(char, char), char> VniPairLetters = VniPairs
         .Split(' ')
         .ToFrozenDictionary(pair => (pair[0], pair[1]), pair => pair[2]);
 
-    public static string Decode(string text, FontEncoding letters) =>
-        letters == FontEncoding.Unicode || !MayBeOld(text) ? text
-        : letters == FontEncoding.Tcvn3 ? DecodeTcvn3(text)
+    public static string Decode(string text, FontEncoding font) =>
+        font == FontEncoding.Unicode || !MayBeOld(text) ? text
+        : font == FontEncoding.Tcvn3 ? DecodeTcvn3(text)
         : DecodeVni(text);
 
     /// <summary>
@@ -51,7 +51,7 @@ internal static class OldFonts
             name.Index()
                 .Skip(1)
                 .Any(at =>
-                    Pairs.ContainsKey((char.ToLowerInvariant(name[at.Index - 1]), char.ToLowerInvariant(at.Item)))
+                    VniPairLetters.ContainsKey((char.ToLowerInvariant(name[at.Index - 1]), char.ToLowerInvariant(at.Item)))
                     && !(name[at.Index - 1] is 'o' or 'O' && "áàãÁÀÃ".Contains(at.Item, StringComparison.Ordinal))
                 )
         );
@@ -91,10 +91,10 @@ internal static class OldFonts
         {
             var typed = char.ToLowerInvariant(text[i]);
             var isCapital = typed != text[i];
-            if (i + 1 < text.Length && Pairs.TryGetValue((typed, char.ToLowerInvariant(text[i + 1])), out var letter))
+            if (i + 1 < text.Length && VniPairLetters.TryGetValue((typed, char.ToLowerInvariant(text[i + 1])), out var letter))
                 i++;
             else
-                letter = Single.GetValueOrDefault(typed, typed);
+                letter = VniSingleLetters.GetValueOrDefault(typed, typed);
             decoded.Append(isCapital ? char.ToUpperInvariant(letter) : letter);
         }
         return decoded.ToString();

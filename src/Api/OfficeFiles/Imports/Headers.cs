@@ -81,7 +81,7 @@ internal static class Headers
         ];
         var known = 0;
         var claims = new List<(int Position, string Meaning, int Rank)>();
-        foreach (var column in ColumnMeanings.Name(titles, rows.Max(row => row.Width)))
+        foreach (var column in ColumnMeanings.NameColumns(titles, rows.Max(row => row.Width)))
         {
             var title = titles.ElementAtOrDefault(column.Position) ?? "";
             var proposed = ColumnMeanings.Propose(title, kind);

@@ -7,13 +7,13 @@ internal sealed class HeadingTracker(OrganisationNames names, OrganisationId sco
 {
     private readonly OrganisationId scope = scope;
     private OrganisationId committee = scope;
-    private bool unknownCommittee;
+    private bool isCommitteeUnknown;
 
     /// <summary>The cells that match the heading above the row. Empty if there is no heading or it is unknown.</summary>
     public ImmutableArray<OrganisationId> Cells { get; private set; } = [];
 
     /// <summary>The committee that the last heading or the title names. Null if the register does not know it.</summary>
-    public OrganisationId? Committee => unknownCommittee || names.IsCell(committee) ? null : committee;
+    public OrganisationId? Committee => isCommitteeUnknown || names.IsCell(committee) ? null : committee;
 
     /// <summary>The original text of the heading above the row.</summary>
     public string? Words { get; private set; }
@@ -29,26 +29,26 @@ internal sealed class HeadingTracker(OrganisationNames names, OrganisationId sco
     {
         if (CellText.Key(heading) is "dang vien chinh thuc" or "dang vien du bi" or "chinh thuc" or "du bi")
         {
-            State = MemberWords.State(heading)?.State;
+            State = MemberWords.ParseStatus(heading)?.State;
             return true;
         }
-        var found = Find(heading, cells: false);
+        var found = Find(heading, cellsOnly: false);
         if (found.IsEmpty && !OrganisationNames.IsName(heading))
             return false;
         var isCell =
             OrganisationNames.Key(heading).StartsWith("chi bo", StringComparison.Ordinal) || found.Any(names.IsCell);
-        (Words, State, Cells) = (heading, null, isCell && !unknownCommittee ? [.. found.Where(names.IsCell)] : []);
+        (Words, State, Cells) = (heading, null, isCell && !isCommitteeUnknown ? [.. found.Where(names.IsCell)] : []);
         if (!isCell)
-            (committee, unknownCommittee) = found is [var only] ? (only, false) : (scope, true);
+            (committee, isCommitteeUnknown) = found is [var only] ? (only, false) : (scope, true);
         return true;
     }
 
     /// <summary>Finds the organisations that a row itself names.</summary>
-    public ImmutableArray<OrganisationId> Find(string name, bool cells = true)
+    public ImmutableArray<OrganisationId> Find(string name, bool cellsOnly = true)
     {
-        for (OrganisationId? at = committee; at is { } current; at = names.Above(current))
+        for (OrganisationId? at = committee; at is { } current; at = names.ParentOf(current))
         {
-            if (names.Within(current, name, cells) is { IsEmpty: false } found)
+            if (names.FindWithin(current, name, cellsOnly) is { IsEmpty: false } found)
                 return found;
             if (current == scope)
                 break;

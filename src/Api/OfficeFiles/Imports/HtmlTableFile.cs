@@ -21,7 +21,7 @@ internal sealed class HtmlTableFile : TableFile
 
     private readonly string path;
     private readonly TextReading reading;
-    private readonly int largest;
+    private readonly int largestTableNumber;
     private List<MergedRange> merges = [];
 
     public HtmlTableFile(string path, string fileName, TextReading reading)
@@ -29,7 +29,7 @@ internal sealed class HtmlTableFile : TableFile
         (this.path, this.reading) = (path, reading);
         Sheets = [new(fileName, false)];
         var sizes = AllRows().CountBy(table => table.Number).ToArray();
-        largest =
+        largestTableNumber =
             sizes.Length > 0
                 ? sizes.MaxBy(size => size.Value).Key
                 : throw new UnreadableException(ReadRefusals.NoTable);
@@ -41,7 +41,7 @@ internal sealed class HtmlTableFile : TableFile
 
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
-        foreach (var table in AllRows().Where(table => table.Number == largest))
+        foreach (var table in AllRows().Where(table => table.Number == largestTableNumber))
         {
             merges = table.Merges;
             yield return table.Row;
@@ -51,37 +51,37 @@ internal sealed class HtmlTableFile : TableFile
     /// <summary>Returns a table each time that it has finished a row.</summary>
     private IEnumerable<Table> AllRows()
     {
-        var open = new Stack<Table>();
+        var openTables = new Stack<Table>();
         var tables = 0;
         foreach (var token in Tokens())
         {
             var tag = token as HtmlTagToken;
             var name = tag?.Name[(tag.Name.IndexOf(':') + 1)..];
-            var starts = token.Type == HtmlTokenType.StartTag;
-            if (name == "table" && starts)
-                open.Push(new Table(tables++));
-            if (open.Count > ListFiles.MaxDepth)
+            var isStartTag = token.Type == HtmlTokenType.StartTag;
+            if (name == "table" && isStartTag)
+                openTables.Push(new Table(tables++));
+            if (openTables.Count > ListFiles.MaxDepth)
                 throw new UnreadableException(ReadRefusals.TooDeep);
-            if (!open.TryPeek(out var table))
+            if (!openTables.TryPeek(out var table))
                 continue;
             if (name is not ("td" or "th" or "cell" or "tr" or "row" or "table"))
             {
                 if (table.Cell is { Length: < MaxCellLength } cell)
-                    cell.Append(token.Type == HtmlTokenType.Character ? Spelling.Cut(token.Data, MaxCellLength) : " ");
+                    cell.Append(token.Type == HtmlTokenType.Character ? Spelling.Truncate(token.Data, MaxCellLength) : " ");
                 continue;
             }
             table.EndCell(reading);
             if (name is "td" or "th" or "cell")
             {
-                if (starts)
+                if (isStartTag)
                     table.BeginCell(tag!);
                 continue;
             }
             if (table.Row.Width > 0)
                 yield return table;
-            table.BeginRow(starts && name != "table" ? tag : null);
-            if (name == "table" && !starts)
-                open.Pop();
+            table.BeginRow(isStartTag && name != "table" ? tag : null);
+            if (name == "table" && !isStartTag)
+                openTables.Pop();
         }
     }
 
@@ -106,7 +106,7 @@ internal sealed class HtmlTableFile : TableFile
         }
     }
 
-    private static int NumberAt(HtmlTagToken tag, string attribute) =>
+    private static int NumberAttribute(HtmlTagToken tag, string attribute) =>
         int.TryParse(tag.GetAttribute(attribute), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : 0;
@@ -127,7 +127,7 @@ internal sealed class HtmlTableFile : TableFile
         {
             var isHidden = tag?.GetAttribute("style").Contains("display:none", StringComparison.OrdinalIgnoreCase);
             Row.Begin(
-                tag is null ? Row.Number : Math.Max(Row.Number + 1, NumberAt(tag, "ss:index")),
+                tag is null ? Row.Number : Math.Max(Row.Number + 1, NumberAttribute(tag, "ss:index")),
                 isHidden == true || tag?.GetAttribute("ss:hidden") == "1"
             );
             column = 0;
@@ -135,11 +135,11 @@ internal sealed class HtmlTableFile : TableFile
 
         public void BeginCell(HtmlTagToken tag)
         {
-            column = Math.Clamp(NumberAt(tag, "ss:index") - 1, column, Math.Max(column, TableFileRow.MaxColumns));
+            column = Math.Clamp(NumberAttribute(tag, "ss:index") - 1, column, Math.Max(column, TableFileRow.MaxColumns));
             while (occupiedUntilRow.GetValueOrDefault(column, -1) >= Row.Number)
                 column++;
-            var down = Math.Max(NumberAt(tag, "rowspan") - 1, NumberAt(tag, "ss:mergedown"));
-            var across = Math.Max(NumberAt(tag, "colspan") - 1, NumberAt(tag, "ss:mergeacross"));
+            var down = Math.Max(NumberAttribute(tag, "rowspan") - 1, NumberAttribute(tag, "ss:mergedown"));
+            var across = Math.Max(NumberAttribute(tag, "colspan") - 1, NumberAttribute(tag, "ss:mergeacross"));
             span = new(
                 Row.Number,
                 column,

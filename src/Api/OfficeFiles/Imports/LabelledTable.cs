@@ -20,7 +20,7 @@ public sealed class LabelledTable
         "The list has too much text to save as a draft. Shorten the long entries or remove some rows."
     );
 
-    private const string FullName = "ho va ten";
+    private const string FullNameKey = "ho va ten";
     private const int MaxTitleLength = 60;
 
     private readonly FontEncoding encoding;
@@ -29,8 +29,8 @@ public sealed class LabelledTable
     /// <summary>For each label, the columns that have it.</summary>
     private readonly int[][] columns;
     private readonly List<TableFileRow> rows = [];
-    private readonly List<int> hidden = [];
-    private readonly List<int> skipped = [];
+    private readonly List<int> hiddenRows = [];
+    private readonly List<int> skippedRows = [];
 
     /// <summary>The label that the file splits into a family name and a given name, with the column of the given name.</summary>
     private readonly (int Label, int Column)? givenName;
@@ -45,7 +45,7 @@ public sealed class LabelledTable
         var titled = Enumerable.Range(0, header.Width).ToLookup(column => TitleKey(TextOf(header[column]), own));
         columns = [.. titles.Select(ColumnsOf)];
 
-        var name = Array.FindIndex(titles, ofLabel => ofLabel.Contains(FullName));
+        var name = Array.FindIndex(titles, ofLabel => ofLabel.Contains(FullNameKey));
         if (
             name >= 0
             && columns[name] is []
@@ -82,10 +82,10 @@ public sealed class LabelledTable
     public IEnumerable<int> RowNumbers => rows.Select(row => row.Number);
 
     /// <summary>The numbers of the rows that were left out because Excel does not show them.</summary>
-    public IReadOnlyList<int> Hidden => hidden;
+    public IReadOnlyList<int> Hidden => hiddenRows;
 
     /// <summary>The numbers of the rows that were left out because they number the columns or add them up.</summary>
-    public IReadOnlyList<int> Skipped => skipped;
+    public IReadOnlyList<int> Skipped => skippedRows;
 
     private IEnumerable<int> FoundColumns => columns.SelectMany(found => found.Take(1));
 
@@ -159,7 +159,7 @@ public sealed class LabelledTable
     {
         string[][] titles =
         [
-            .. labels.Select(label => ColumnTitles.OthersFor(label).Prepend(ColumnTitles.KeyOf(label)).ToArray()),
+            .. labels.Select(label => ColumnTitles.AlternativesFor(label).Prepend(ColumnTitles.KeyOf(label)).ToArray()),
         ];
         var headers =
             from sheet in Enumerable.Range(0, source.Sheets.Count)
@@ -203,8 +203,8 @@ public sealed class LabelledTable
                 followsHeader |= IsHeader(row);
                 continue;
             }
-            if ((followsHeader && RowWords.CountsColumns(row)) || RowWords.IsSum(row, TextOf))
-                skipped.Add(row.Number);
+            if ((followsHeader && RowWords.IsStrictNumbering(row)) || RowWords.IsSum(row, TextOf))
+                skippedRows.Add(row.Number);
             else
                 rows.Add(row.Copy());
             followsHeader = false;
@@ -226,7 +226,7 @@ public sealed class LabelledTable
             );
         FillMerged(source.Merges(sheet));
         // a merged cell may begin in a hidden row, so these rows are removed last
-        hidden.AddRange(rows.Where(row => row.Hidden).Select(row => row.Number));
+        hiddenRows.AddRange(rows.Where(row => row.Hidden).Select(row => row.Number));
         rows.RemoveAll(row => row.Hidden);
         if (rows.Count == 0)
             throw Unreadable(

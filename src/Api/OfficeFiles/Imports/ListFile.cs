@@ -65,11 +65,11 @@ internal sealed class ListFile : IListFile
         foreach (var plan in plans)
         foreach (var row in file.Rows(plan.Sheet))
             if (row.Number > plan.Header.LastRow && wanted(new LinePlace(plan.Name, row.Number)))
-                yield return AsTyped(plan, row);
+                yield return ToOriginalRow(plan, row);
     }
 
     /// <summary>Returns a row as it was typed. If the row's font is unclear, its characters are not decoded.</summary>
-    private static ListRow AsTyped(SheetPlan plan, TableFileRow row)
+    private static ListRow ToOriginalRow(SheetPlan plan, TableFileRow row)
     {
         var font = RowFont.Find(row, plan) is [var only] ? only : FontEncoding.Unicode;
         var titles = plan.Header.Titles;
@@ -95,12 +95,12 @@ internal sealed class ListFile : IListFile
                 Outline.Kind,
                 ReadRefusals.ColumnSortedSeparately(mismatches, found.NumberChecked)
             ).Head;
-        var head = Outline with { Notes = found.Notes(), Skipped = found.Skipped };
+        var head = Outline with { Notes = found.BuildNotes(), Skipped = found.Skipped };
         if (Outline.Kind == ListKind.Organisations)
             return head;
         var surveys = scans.Select(scan => scan.Survey!);
         var questions = Questions.List([.. surveys], plans, found, names, context.Answers, marksFullMembers);
-        if (Outline.NewCells.IsEmpty && found.MissingCells.Question(context, names) is { } create)
+        if (Outline.NewCells.IsEmpty && found.MissingCells.BuildQuestion(context, names) is { } create)
             questions = questions.Insert(0, create);
         return head with { Questions = [.. Outline.Questions, .. questions] };
     }
@@ -112,11 +112,11 @@ internal sealed class ListFile : IListFile
         if (first is not ListFile list || !MissingCells.MayBeWanted(context))
             return first;
         var missing = list.ReadToEnd().MissingCells;
-        if (missing.Wanted(context, list.names) is not { IsEmpty: false } cells)
+        if (missing.CellsToCreate(context, list.names) is not { IsEmpty: false } cells)
             return first;
-        var again = (ListFile)Scan(file, kind, context with { Directory = context.Directory.Replacing(cells, []) });
-        again.Outline = again.Outline with { Questions = [missing.Question(context, list.names)!], NewCells = cells };
-        return again;
+        var withNewCells = (ListFile)Scan(file, kind, context with { Directory = context.Directory.Replacing(cells, []) });
+        withNewCells.Outline = withNewCells.Outline with { Questions = [missing.BuildQuestion(context, list.names)!], NewCells = cells };
+        return withNewCells;
     }
 
     private static ImmutableArray<ReadColumn> ColumnsOf(IEnumerable<SheetScan> scans) =>
@@ -132,7 +132,7 @@ internal sealed class ListFile : IListFile
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
         var scans = new List<SheetScan>();
         var withoutNames = new List<SheetScan>();
-        var otherKind = false;
+        var isOtherKind = false;
         var firstRows = ImmutableArray<ImmutableArray<string>>.Empty;
         for (var sheet = 0; sheet < file.Sheets.Count; sheet++)
         {
@@ -140,23 +140,23 @@ internal sealed class ListFile : IListFile
             if (scan.IsSecret)
                 throw new UnreadableException(SecrecyMarks.Refusal);
             var isShown = !file.Sheets[sheet].Hidden || file.Sheets.All(name => name.Hidden);
-            var used = isShown && scan.Plan is { Header.HasName: true };
+            var isUsed = isShown && scan.Plan is { Header.HasName: true };
             sheets.Add(
-                new ReadSheet(file.Sheets[sheet].Name, used ? scan.Plan!.Header.Row : null, file.Sheets[sheet].Hidden)
+                new ReadSheet(file.Sheets[sheet].Name, isUsed ? scan.Plan!.Header.Row : null, file.Sheets[sheet].Hidden)
             );
-            otherKind |= scan.IsOtherKind;
+            isOtherKind |= scan.IsOtherKind;
             if (firstRows.IsEmpty && !file.Sheets[sheet].Hidden)
                 firstRows = scan.FirstRows;
             if (isShown && scan.Plan is not null)
-                (used ? scans : withoutNames).Add(scan);
+                (isUsed ? scans : withoutNames).Add(scan);
         }
-        ColumnSurvey.AgreeOnOrder([.. scans.Select(scan => scan.Survey!)]);
+        ColumnSurvey.DecideDateOrder([.. scans.Select(scan => scan.Survey!)]);
         if (scans.Count > 0)
             return new ListFile(file, kind, context, sheets.ToImmutable(), scans, names);
-        if (otherKind)
+        if (isOtherKind)
             return new RefusedFile(
                 kind,
-                kind == ListKind.Members ? ReadRefusals.AreOrganisations : ReadRefusals.AreMembers,
+                kind == ListKind.Members ? ReadRefusals.IsOrganisationList : ReadRefusals.IsMemberList,
                 sheets.ToImmutable()
             );
         if (ColumnsOf(withoutNames) is { IsEmpty: false } columns)

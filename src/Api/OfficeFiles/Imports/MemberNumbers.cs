@@ -18,7 +18,7 @@ internal static class MemberNumbers
     /// Reads a personal number of 12 digits, and restores the leading zeros that Excel dropped.
     /// Nine digits are an old identity card, not a personal number.
     /// </summary>
-    public static (string? Value, NumberState State) Personal(in Cell cell, string text) =>
+    public static (string? Value, NumberState State) ReadPersonalId(in Cell cell, string text) =>
         DigitsOf(text) switch
         {
             null => (null, NumberState.Cut),
@@ -30,7 +30,7 @@ internal static class MemberNumbers
         };
 
     /// <summary>Reads a card number: eight digits, or the twelve of the personal number.</summary>
-    public static (string? Value, NumberState State) Card(in Cell cell, string text) =>
+    public static (string? Value, NumberState State) ReadCardNumber(in Cell cell, string text) =>
         DigitsOf(text) switch
         {
             null => (null, NumberState.Cut),
@@ -44,13 +44,13 @@ internal static class MemberNumbers
         };
 
     /// <summary>Checks the number against birth year and sex. The 4th digit gives sex and century, and the 5th and 6th give the year.</summary>
-    public static bool Fits(string personal, KnownDay birth, string? sex)
+    public static bool MatchesBirthAndSex(string personal, KnownDay birth, string? sex)
     {
-        var mark = personal[3] - '0';
+        var sexAndCentury = personal[3] - '0';
         var year = birth.First.Year;
-        return mark / 2 == year / 100 - 19
+        return sexAndCentury / 2 == year / 100 - 19
             && int.Parse(personal.AsSpan(4, 2), CultureInfo.InvariantCulture) == year % 100
-            && (sex is null || mark % 2 == (sex == "female" ? 1 : 0));
+            && (sex is null || sexAndCentury % 2 == (sex == "female" ? 1 : 0));
     }
 
     /// <summary>Returns the digits without spaces and dots. Null if Excel has rounded the number, as in 9.9071E+10.</summary>

@@ -17,8 +17,8 @@ internal sealed class MemberReader(
 
     public IEnumerable<MemberLine> Read(SheetPlan plan)
     {
-        var group = new HeadingTracker(names, plan.Scope);
-        var rowReader = new PersonRowReader(plan, context, names, group, asOf, marksFullMembers, findings);
+        var headings = new HeadingTracker(names, plan.Scope);
+        var rowReader = new PersonRowReader(plan, context, names, headings, asOf, marksFullMembers, findings);
         var merged = new MergedCells(plan.Merges);
         foreach (var row in file.Rows(plan.Sheet))
         {
@@ -29,7 +29,7 @@ internal sealed class MemberReader(
                 || RowWords.IsNumbering(row)
                 || (
                     OnlyTextOf(plan, row) is { } text
-                    && (RowWords.IsSum(text) || group.TryStart(RowWords.Heading(text)))
+                    && (RowWords.IsSum(text) || headings.TryStart(RowWords.Heading(text)))
                 )
             )
             {

@@ -38,10 +38,10 @@ internal static class MemberWords
     }.ToFrozenDictionary();
 
     /// <summary>Returns an id of <see cref="Ethnicities"/>, or the unchanged text.</summary>
-    public static string Ethnicity(string text) =>
+    public static string ParseEthnicity(string text) =>
         EthnicityIds.GetValueOrDefault(CellText.Key(text).Replace(" ", "", StringComparison.Ordinal), text);
 
-    public static string? Sex(string text) =>
+    public static string? ParseSex(string text) =>
         CellText.Key(text) switch
         {
             "nam" or "m" or "male" or "trai" => "male",
@@ -57,7 +57,7 @@ internal static class MemberWords
     /// Parses the state, the marks and whether the person has left. All are empty for neutral words such as "Đang sinh hoạt".
     /// Returns null if the text is not understood.
     /// </summary>
-    public static ListedStatus? State(string text)
+    public static ListedStatus? ParseStatus(string text)
     {
         var key = CellText.Key(text);
         var spaced = $" {key} ";
@@ -70,9 +70,9 @@ internal static class MemberWords
             return new(Has("du bi") ? MemberStates.StruckOffProbationary : MemberStates.StruckOff, [], true);
         if (Has("ra khoi dang") || Has("ra dang") || Has("xin ra"))
             return new(MemberStates.Left, [], true);
-        var pending = Has("cho chuyen") || Has("dang chuyen") || Has("lam thu tuc chuyen");
+        var isTransferPending = Has("cho chuyen") || Has("dang chuyen") || Has("lam thu tuc chuyen");
         if (
-            !pending
+            !isTransferPending
             && (
                 Has("chuyen di")
                 || Has("da chuyen sinh hoat")
@@ -92,7 +92,7 @@ internal static class MemberWords
             !Has("tam thoi") ? null
             : Has("noi khac den") || Has("tam thoi den") || Has("tai day") ? "temporary-here"
             : "temporary-elsewhere",
-            pending ? "transfer-pending" : null,
+            isTransferPending ? "transfer-pending" : null,
         ];
         var state =
             Has("du bi") || key is "db" or "dvdb" ? MemberStates.Probationary
@@ -110,7 +110,7 @@ internal static class MemberWords
 
     /// <summary>Parses a post of the cell, of the committee above it or of the province. Returns null if the register has no such post.</summary>
     /// <param name="roles">the existing roles, which are matched by name</param>
-    public static (string Role, PostLevel Level)? Post(string text, Roles roles)
+    public static (string Role, PostLevel Level)? ParsePost(string text, Roles roles)
     {
         foreach (var title in PartyTitle.Parse(text))
         {

@@ -8,8 +8,8 @@ namespace Procedures.Api.OfficeFiles.Imports;
 public sealed partial class MissingCells
 {
     public const string QuestionId = "new-cells",
-        Create = "create";
-    private const string DoNotCreate = "no";
+        CreateAnswer = "create";
+    private const string DoNotCreateAnswer = "no";
     private const int MaxNamed = 30,
         MaxNameLength = 200;
 
@@ -33,21 +33,21 @@ public sealed partial class MissingCells
     /// Builds the question whether to create the cells. Null if no cell is missing. If the list names no committee, the
     /// user chooses one.
     /// </summary>
-    internal ReadQuestion? Question(ReadContext context, OrganisationNames names)
+    internal ReadQuestion? BuildQuestion(ReadContext context, OrganisationNames names)
     {
         if (cells.Count == 0)
             return null;
         var directory = context.Directory;
         var named = cells.Values.Take(MaxNamed).Select(cell => $"{cell.Name} ({cell.People})");
         var list = string.Join(", ", cells.Count > MaxNamed ? named.Append("…") : named);
-        ReadChoice[] ways = cells.Values.DistinctBy(cell => cell.Committee).ToArray() switch
+        ReadChoice[] createChoices = cells.Values.DistinctBy(cell => cell.Committee).ToArray() switch
         {
             var all when all.Any(cell => cell.Committee == directory.Root) =>
             [
                 .. Committees(context, names).Select(committee => Under($"{committee}", names.Describe(committee))),
             ],
-            [var only] => [Under(Create, directory.LabelOf(only.Committee))],
-            _ => [new(Create, new("Lập các chi bộ này", "Create these cells"))],
+            [var only] => [Under(CreateAnswer, directory.LabelOf(only.Committee))],
+            _ => [new(CreateAnswer, new("Lập các chi bộ này", "Create these cells"))],
         };
         return new(
             QuestionId,
@@ -55,7 +55,7 @@ public sealed partial class MissingCells
                 $"Sổ chưa có {cells.Count} chi bộ mà tệp ghi (số người): {list}. Lập luôn khi ghi?",
                 $"The register lacks {Plural.Format(cells.Count, "cell")} that the file names (with the number of people): {list}. Create them with the import?"
             ),
-            [new(DoNotCreate, new("Không lập", "No")), .. ways]
+            [new(DoNotCreateAnswer, new("Không lập", "No")), .. createChoices]
         );
 
         static ReadChoice Under(string id, Text committee) =>
@@ -63,42 +63,42 @@ public sealed partial class MissingCells
     }
 
     internal static bool MayBeWanted(ReadContext context) =>
-        context.Answers.GetValueOrDefault(QuestionId, DoNotCreate) != DoNotCreate;
+        context.Answers.GetValueOrDefault(QuestionId, DoNotCreateAnswer) != DoNotCreateAnswer;
 
     /// <summary>
     /// Returns the cells that the import will create, with the next free ids. Empty unless the user has chosen to
     /// create them.
     /// </summary>
-    internal ImmutableArray<Organisation> Wanted(ReadContext context, OrganisationNames names)
+    internal ImmutableArray<Organisation> CellsToCreate(ReadContext context, OrganisationNames names)
     {
         var answer = context.Answers.GetValueOrDefault(QuestionId);
-        if (Question(context, names)?.Choices.Skip(1).Any(way => way.Id == answer) != true)
+        if (BuildQuestion(context, names)?.Choices.Skip(1).Any(choice => choice.Id == answer) != true)
             return [];
         var directory = context.Directory;
         var codes = directory.All.Select(organisation => organisation.Code).ToHashSet();
         var lastId = directory.All.Max(organisation => organisation.Id.Value);
         var lastProvisional = OrganisationReader.LastProvisionalNumber(directory);
-        return [.. cells.Values.Select(Begin)];
+        return [.. cells.Values.Select(CreateCell)];
 
-        Organisation Begin(MissingCell cell)
+        Organisation CreateCell(MissingCell cell)
         {
             var parent = directory.Get(
                 cell.Committee == directory.Root
                     ? new(int.Parse(answer!, CultureInfo.InvariantCulture))
                     : cell.Committee
             );
-            var own =
-                cell.Code is { } typed && (OrganisationNames.Code(typed) ?? typed) is var code && codes.Add(code)
+            var typedCode =
+                cell.Code is { } typed && (OrganisationNames.NormaliseCode(typed) ?? typed) is var code && codes.Add(code)
                     ? code
                     : null;
             var listed = new ListedOrganisation(
-                own ?? OrganisationReader.ProvisionalCode(++lastProvisional),
-                Provisional: own is null,
+                typedCode ?? OrganisationReader.ProvisionalCode(++lastProvisional),
+                Provisional: typedCode is null,
                 cell.Name,
                 parent.Code,
                 Type: OrganisationWords.TypeByName(cell.Name, directory.TypeAt(parent.Id, context.Today), context.Today)
             );
-            return listed.Begin(new(++lastId), parent.Id, parent.Founded);
+            return listed.CreateOrganisation(new(++lastId), parent.Id, parent.Founded);
         }
     }
 

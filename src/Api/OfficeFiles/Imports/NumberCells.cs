@@ -14,19 +14,19 @@ public static partial class NumberCells
     public static string Text(Cell cell)
     {
         if (DigitsOf(cell) is null)
-            return Written(cell.Number, AllDecimals);
+            return FormatNumber(cell.Number, AllDecimals);
         // .NET reads digits, quoted words and escaped letters as Excel does
         var format = Layout().Replace(cell.Format!.Split(';')[0], "");
-        return Written(cell.Number, format).Trim();
+        return FormatNumber(cell.Number, format).Trim();
     }
 
     /// <summary>Only the number, without thousands separators and words: 72,333 in the format 0.0 "điểm" is 72,3.</summary>
     public static string Amount(Cell cell)
     {
         if (DigitsOf(cell) is not { } digits)
-            return Written(cell.Number, AllDecimals);
+            return FormatNumber(cell.Number, AllDecimals);
         var number = digits.Groups["percent"].Success ? cell.Number * 100 : cell.Number;
-        return Written(number, "0." + new string('#', digits.Groups["decimals"].Length));
+        return FormatNumber(number, "0." + new string('#', digits.Groups["decimals"].Length));
     }
 
     /// <summary>Null for the general format, and for one that shows fractions, powers of ten or thousands only.</summary>
@@ -38,7 +38,7 @@ public static partial class NumberCells
         return digits.Success ? digits : null;
     }
 
-    private static string Written(double number, string format) => number.ToString(format, Vietnamese.Culture);
+    private static string FormatNumber(double number, string format) => number.ToString(format, Vietnamese.Culture);
 
     [GeneratedRegex(
         @"^[ $]*[0#]([0#, -]*[0#])?(\.(?<decimals>[0#]+))? *(?<percent>%)? *$",

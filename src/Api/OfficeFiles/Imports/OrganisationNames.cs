@@ -23,7 +23,7 @@ public sealed class OrganisationNames
             )
         )
         {
-            byCode.TryAdd(Code(organisation.Code) ?? organisation.Code, organisation.Id);
+            byCode.TryAdd(NormaliseCode(organisation.Code) ?? organisation.Code, organisation.Id);
             if (!byName.TryGetValue(Key(organisation.Name), out var same))
                 byName[Key(organisation.Name)] = same = [];
             same.Add(organisation.Id);
@@ -32,7 +32,7 @@ public sealed class OrganisationNames
 
     public bool IsCell(OrganisationId organisation) => OrganisationTypes.IsCell(directory.TypeAt(organisation, on));
 
-    public OrganisationId? Above(OrganisationId organisation) => directory.ParentAt(organisation, on);
+    public OrganisationId? ParentOf(OrganisationId organisation) => directory.ParentAt(organisation, on);
 
     public bool IsWithin(OrganisationId organisation, OrganisationId scope)
     {
@@ -42,25 +42,25 @@ public sealed class OrganisationNames
         return false;
     }
 
-    public OrganisationId? ByCode(string code, bool number = false) =>
-        byCode.TryGetValue(Code(code, number) ?? code, out var organisation) && IsWithin(organisation, reach)
+    public OrganisationId? ByCode(string code, bool wasNumber = false) =>
+        byCode.TryGetValue(NormaliseCode(code, wasNumber) ?? code, out var organisation) && IsWithin(organisation, reach)
             ? organisation
             : null;
 
     /// <summary>Returns all organisations with this name in the whole register.</summary>
-    public IReadOnlyList<OrganisationId> Anywhere(string name) => byName.GetValueOrDefault(Key(name)) ?? [];
+    public IReadOnlyList<OrganisationId> FindAnywhere(string name) => byName.GetValueOrDefault(Key(name)) ?? [];
 
     /// <summary>Returns all organisations with this name in the scope and below it.</summary>
-    public ImmutableArray<OrganisationId> Within(OrganisationId scope, string name, bool cells)
+    public ImmutableArray<OrganisationId> FindWithin(OrganisationId scope, string name, bool cellsOnly)
     {
         var key = Key(name);
-        if (cache.TryGetValue((scope, key, cells), out var known))
+        if (cache.TryGetValue((scope, key, cellsOnly), out var known))
             return known;
         var all = byName.GetValueOrDefault(key) ?? byName.GetValueOrDefault($"chi bo {key}") ?? [];
         ImmutableArray<OrganisationId> within =
         [
             .. all.Where(candidate =>
-                (!cells || IsCell(candidate)) && IsWithin(candidate, scope) && IsWithin(candidate, reach)
+                (!cellsOnly || IsCell(candidate)) && IsWithin(candidate, scope) && IsWithin(candidate, reach)
             ),
         ];
         // "Hùng" and "Hưng" have the same key, so prefer the exact spelling if both exist
@@ -74,7 +74,7 @@ public sealed class OrganisationNames
                 is { Length: > 0 } exact
         )
             within = exact;
-        return cache[(scope, key, cells)] = within;
+        return cache[(scope, key, cellsOnly)] = within;
     }
 
     /// <summary>
@@ -118,8 +118,8 @@ public sealed class OrganisationNames
     /// Normalises a code to the register's form: 52.201.001.000.001.
     /// The input may lack the dots, leading zeros and trailing levels of zeros. Returns null if it is not such a code.
     /// </summary>
-    /// <param name="number">the spreadsheet cell held a number, which loses trailing zeros: 52.21 was 52.210</param>
-    public static string? Code(string text, bool number = false)
+    /// <param name="wasNumber">the spreadsheet cell held a number, which loses trailing zeros: 52.21 was 52.210</param>
+    public static string? NormaliseCode(string text, bool wasNumber = false)
     {
         var parts = text.Split('.', ' ', '-');
         if (!parts.All(part => part.Length > 0 && part.All(char.IsAsciiDigit)))
@@ -139,7 +139,7 @@ public sealed class OrganisationNames
             .Select(
                 (part, level) =>
                     level == 0 ? part.PadLeft(2, '0')
-                    : number ? part.PadRight(3, '0')
+                    : wasNumber ? part.PadRight(3, '0')
                     : part.PadLeft(3, '0')
             )
             .ToList();

@@ -49,20 +49,20 @@ internal sealed class OrganisationReader(
             }
         var codes = rows.Select(row => row.Line.Code).ToHashSet();
         var byName = rows.ToLookup(row => OrganisationNames.Key(row.Name), row => row.Line.Code);
-        var above = new Stack<UnlinkedRow>();
+        var ancestors = new Stack<UnlinkedRow>();
         var lines = new List<OrganisationLine>(rows.Count);
         foreach (var row in rows)
         {
-            while (row.Level is { } level && above.TryPeek(out var last) && last.Level >= level)
-                above.Pop();
-            var (parent, known) = FindParent(row, codes, byName, above);
+            while (row.Level is { } level && ancestors.TryPeek(out var last) && last.Level >= level)
+                ancestors.Pop();
+            var (parent, isParentKnown) = FindParent(row, codes, byName, ancestors);
             if (row.Level is not null)
-                above.Push(row);
+                ancestors.Push(row);
             lines.Add(
                 row.Line with
                 {
                     Parent = parent,
-                    Faults = known
+                    Faults = isParentKnown
                         ? row.Line.Faults
                         : row.Line.Faults.Add(
                             new LineFault(
@@ -107,8 +107,8 @@ internal sealed class OrganisationReader(
             );
         }
         findings.Lines += rows.Count;
-        var numbered = rows.Select(entry => entry.Depth).Distinct().Count() > 1;
-        var indented = rows.Select(entry => entry.Indent).Distinct().Count() > 1;
+        var isNumbered = rows.Select(entry => entry.Depth).Distinct().Count() > 1;
+        var isIndented = rows.Select(entry => entry.Indent).Distinct().Count() > 1;
         foreach (var (row, depth, indent) in rows)
         {
             var line = OrganisationRowReader.Read(plan, row, context.Today, findings);
@@ -117,8 +117,8 @@ internal sealed class OrganisationReader(
                 line.Name,
                 line.Code.Length == 0 ? null : line.Code,
                 line.Parent,
-                numbered ? depth
-                    : indented ? indent
+                isNumbered ? depth
+                    : isIndented ? indent
                     : null,
                 plan.Scope,
                 line
@@ -165,15 +165,15 @@ internal sealed class OrganisationReader(
         UnlinkedRow row,
         HashSet<string> codes,
         ILookup<string, string> byName,
-        Stack<UnlinkedRow> above
+        Stack<UnlinkedRow> ancestors
     )
     {
         if (row.Parent is { } parent)
         {
-            if (OrganisationNames.Code(parent) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
+            if (OrganisationNames.NormaliseCode(parent) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
                 return (code, true);
             return byName[OrganisationNames.Key(parent)].Distinct().ToArray() is [var codeInFile] ? (codeInFile, true)
-                : names.Anywhere(parent) is [var organisation] ? (context.Directory.Get(organisation).Code, true)
+                : names.FindAnywhere(parent) is [var organisation] ? (context.Directory.Get(organisation).Code, true)
                 : (null, false);
         }
         if (row.Code is { } ownCode)
@@ -185,7 +185,7 @@ internal sealed class OrganisationReader(
                 return (null, true);
         }
         return (
-            above.TryPeek(out var parentRow) ? parentRow.Line.Code : context.Directory.Get(row.ListOwner).Code,
+            ancestors.TryPeek(out var parentRow) ? parentRow.Line.Code : context.Directory.Get(row.ListOwner).Code,
             true
         );
     }

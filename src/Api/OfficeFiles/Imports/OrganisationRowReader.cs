@@ -43,7 +43,7 @@ internal static class OrganisationRowReader
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
         var code = Text(ImportField.Code) is { } typedCode
-            ? OrganisationNames.Code(typedCode, CellOf(ImportField.Code).Kind == CellKind.Number)
+            ? OrganisationNames.NormaliseCode(typedCode, CellOf(ImportField.Code).Kind == CellKind.Number)
             : null;
         if (code is null && Text(ImportField.Code) is { } invalidCode)
             AddFault(
@@ -64,7 +64,7 @@ internal static class OrganisationRowReader
             if (founded is null)
                 AddFault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is not a valid date.");
         }
-        var flags = Parse(ImportField.Flags, "flags", OrganisationWords.Flags);
+        var flags = Parse(ImportField.Flags, "flags", OrganisationWords.ParseFlags);
         return new OrganisationLine(
             new LinePlace(plan.Name, row.Number),
             code ?? "",
@@ -74,9 +74,9 @@ internal static class OrganisationRowReader
         )
         {
             NameEn = Text(ImportField.NameEn),
-            Type = Parse(ImportField.Type, "type", OrganisationWords.Type),
+            Type = Parse(ImportField.Type, "type", OrganisationWords.ParseType),
             Kind = Text(ImportField.Kind),
-            Area = Parse(ImportField.Area, "area", OrganisationWords.Area),
+            Area = Parse(ImportField.Area, "area", OrganisationWords.ParseArea),
             Flags = flags is null ? null : [.. flags],
             Founded = founded,
             Faults = faults.ToImmutable(),

@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 internal static class OrganisationWords
 {
     /// <summary>From this date, regulation 208-QĐ/TW makes the commune's committee the grassroots level.</summary>
-    private static readonly DateOnly CommuneIsGrassroots = new(2026, 7, 26);
+    private static readonly DateOnly CommuneIsGrassrootsFrom = new(2026, 7, 26);
 
     private static readonly FrozenDictionary<string, string> Types = OrganisationTypes.All.ToFrozenDictionary(type =>
         CellText.Key(OrganisationTypes.NameOf(type))
@@ -19,7 +19,7 @@ internal static class OrganisationWords
             .Split(' ')
             .ToFrozenSet();
 
-    public static string? Type(string text) => Types.GetValueOrDefault(CellText.Key(text));
+    public static string? ParseType(string text) => Types.GetValueOrDefault(CellText.Key(text));
 
     /// <summary>
     /// Infers the type from a name. From 26-7-2026 the commune's committee is the grassroots level.
@@ -30,7 +30,7 @@ internal static class OrganisationWords
         var isCell = OrganisationNames.Key(name).StartsWith("chi bo", StringComparison.Ordinal);
         if (parent is null)
             return OrganisationTypes.Province;
-        if (asOf < CommuneIsGrassroots)
+        if (asOf < CommuneIsGrassrootsFrom)
             return parent switch
             {
                 OrganisationTypes.Province => isCell
@@ -46,7 +46,7 @@ internal static class OrganisationWords
         return isCell ? OrganisationTypes.Cell : OrganisationTypes.SubGrassrootsCommittee;
     }
 
-    public static string? Area(string text) =>
+    public static string? ParseArea(string text) =>
         CellText.Key(text) switch
         {
             "do thi" or "thanh thi" => "urban",
@@ -56,7 +56,7 @@ internal static class OrganisationWords
         };
 
     /// <summary>Parses a list of flags. Returns null if any of them is unknown.</summary>
-    public static string[]? Flags(string text)
+    public static string[]? ParseFlags(string text)
     {
         var flags = text.Split(',', ';', '\n')
             .Select(flag =>
@@ -73,9 +73,9 @@ internal static class OrganisationWords
     }
 
     /// <summary>"ĐẢNG BỘ XÃ MẪU 201" → "Đảng bộ xã Mẫu 201".</summary>
-    public static string FromCapitals(string name, FontEncoding letters = FontEncoding.Unicode)
+    public static string FromCapitals(string name, FontEncoding font = FontEncoding.Unicode)
     {
-        if (CellText.FromCapitals(name, letters) is not { } written)
+        if (CellText.FromCapitals(name, font) is not { } written)
             return name;
         var words = written.Split(' ');
         for (var i = 1; i < words.Length; i++)

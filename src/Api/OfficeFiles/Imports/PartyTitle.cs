@@ -34,7 +34,7 @@ public sealed partial record PartyTitle(string Words)
     public bool IsDeputySecretary => SeatTitle().Match(Key).Groups["deputy"].Success;
 
     /// <summary>The body in which the title gives a seat. Null if it names none.</summary>
-    public (string Body, PostLevel Level)? Seat()
+    public (string Body, PostLevel Level)? FindSeat()
     {
         var match = SeatTitle().Match(Key);
         if (!match.Success)

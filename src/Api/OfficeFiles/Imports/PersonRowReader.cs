@@ -9,7 +9,7 @@ internal sealed class PersonRowReader(
     SheetPlan plan,
     ReadContext context,
     OrganisationNames names,
-    HeadingTracker group,
+    HeadingTracker headings,
     DateOnly asOf,
     bool marksFullMembers,
     Findings findings
@@ -21,7 +21,7 @@ internal sealed class PersonRowReader(
     private readonly bool leavesStateBlank =
         context.Answers.GetValueOrDefault(Questions.OfficialUnknown) == Questions.Leave;
     private readonly ImmutableArray<OrganisationId> cellsOfSheet = plan.TitleCells.IsEmpty
-        ? names.Within(plan.Scope, plan.Name, cells: true)
+        ? names.FindWithin(plan.Scope, plan.Name, cellsOnly: true)
         : plan.TitleCells;
     private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
     private readonly TitleReader titles = new(context.Directory, context.Today, context.Answers);
@@ -29,9 +29,9 @@ internal sealed class PersonRowReader(
     private TableFileRow row = new();
     private FontEncoding font;
 
-    public MemberLine Read(TableFileRow read)
+    public MemberLine Read(TableFileRow nextRow)
     {
-        row = read;
+        row = nextRow;
         faults.Clear();
         foreach (var column in header.Columns.Values)
             if (row[column].Kind == CellKind.Error)
@@ -59,7 +59,7 @@ internal sealed class PersonRowReader(
         if (join is { Part: not KnownPart.Day })
             findings.PartialJoin.Add(name);
         var details = ReadDetails();
-        var (state, marks, gone) = ReadState(join, official, details);
+        var (state, marks, isGone) = ReadState(join, official, details);
         var post = ReadPost(cells);
         var line = new MemberLine(new LinePlace(plan.Name, row.Number), name, birth, cells)
         {
@@ -72,16 +72,16 @@ internal sealed class PersonRowReader(
             DecisionDate = DatesOf(ImportField.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
                 ? decided.First
                 : null,
-            Ethnicity = Text(ImportField.Ethnicity) is { } ethnicity ? MemberWords.Ethnicity(ethnicity) : null,
-            PersonalId = Number(
+            Ethnicity = Text(ImportField.Ethnicity) is { } ethnicity ? MemberWords.ParseEthnicity(ethnicity) : null,
+            PersonalId = ReadIdNumber(
                 ImportField.PersonalId,
                 "personalId",
-                MemberNumbers.Personal,
+                MemberNumbers.ReadPersonalId,
                 findings.PersonalZeros,
                 birth,
                 sex
             ),
-            CardNumber = Number(ImportField.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
+            CardNumber = ReadIdNumber(ImportField.CardNumber, "cardNumber", MemberNumbers.ReadCardNumber, findings.CardZeros),
             MemberNumber = Text(ImportField.MemberNumber),
             Email = ReadEmail(),
             Details = details,
@@ -90,7 +90,7 @@ internal sealed class PersonRowReader(
             PostWords = Text(ImportField.Post),
             Skipped =
                 Examples.IsPerson(name) ? "example"
-                : gone ? "gone"
+                : isGone ? "gone"
                 : null,
         };
         return line with { Faults = faults.ToImmutable() };
@@ -126,7 +126,7 @@ internal sealed class PersonRowReader(
         foreach (var (column, id) in plan.Details)
         {
             var cell = row[column];
-            if (cell.Kind == CellKind.Error || plan.Printed(cell, font) is not { Length: > 0 } text)
+            if (cell.Kind == CellKind.Error || plan.DisplayText(cell, font) is not { Length: > 0 } text)
                 continue;
             // Excel drops the leading zero of a phone number
             details = details.Add(
@@ -152,7 +152,7 @@ internal sealed class PersonRowReader(
     {
         if (Text(ImportField.Sex) is not { } text)
             return null;
-        var sex = MemberWords.Sex(text);
+        var sex = MemberWords.ParseSex(text);
         if (sex is null)
             AddFault("unknown-sex", "sex", $"Không hiểu giới tính “{text}”.", $"The sex “{text}” was not recognised.");
         return sex;
@@ -211,17 +211,17 @@ internal sealed class PersonRowReader(
         // some lists have the cell's code in the column for its name
         if (cellName is not null && names.ByCode(cellName) is { } coded && names.IsCell(coded))
             return ([coded], cellName);
-        var words = cellName ?? (code is null ? group.Words ?? plan.TitleWords : null);
+        var words = cellName ?? (code is null ? headings.Words ?? plan.TitleWords : null);
         var found =
-            cellName is not null ? group.Find(cellName)
+            cellName is not null ? headings.Find(cellName)
             : code is not null ? []
-            : group.Words is not null ? group.Cells
+            : headings.Words is not null ? headings.Cells
             : cellsOfSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope]
             : cellsOfSheet;
         if (found.IsEmpty)
         {
-            var missing = cellName ?? group.Words ?? (OrganisationNames.IsName(plan.Name) ? plan.Name : null);
-            if (missing is not null && group.Committee is { } committee && names.IsWithin(committee, context.Scope))
+            var missing = cellName ?? headings.Words ?? (OrganisationNames.IsName(plan.Name) ? plan.Name : null);
+            if (missing is not null && headings.Committee is { } committee && names.IsWithin(committee, context.Scope))
                 findings.MissingCells.Add(committee, missing, code);
             var typed = string.Join(" ", new[] { code, words }.OfType<string>());
             if (typed.Length == 0)
@@ -252,7 +252,7 @@ internal sealed class PersonRowReader(
         ImmutableDictionary<string, string> details
     )
     {
-        var ((state, marks, gone), unclear) = statuses.Read(Text(ImportField.State), details);
+        var ((state, marks, isGone), unclear) = statuses.Read(Text(ImportField.State), details);
         if (unclear is not null)
             AddFault(
                 "unclear-status",
@@ -260,9 +260,9 @@ internal sealed class PersonRowReader(
                 $"Chưa rõ “{unclear}” nghĩa là gì. Đề nghị trả lời câu hỏi ở đầu trang.",
                 $"It is not clear what “{unclear}” means. Answer the question at the top of the page."
             );
-        state ??= group.State ?? (official is not null && !gone ? MemberStates.Official : null);
-        if (state is not null || gone || joined is not { } join)
-            return (state, marks, gone);
+        state ??= headings.State ?? (official is not null && !isGone ? MemberStates.Official : null);
+        if (state is not null || isGone || joined is not { } join)
+            return (state, marks, isGone);
         var isPastProbation = join.Last <= asOf.AddMonths(-12);
         if (!marksFullMembers)
         {
@@ -309,7 +309,7 @@ internal sealed class PersonRowReader(
 
     private delegate (string? Value, NumberState State) ReadNumber(in Cell cell, string text);
 
-    private string? Number(
+    private string? ReadIdNumber(
         ImportField field,
         string id,
         ReadNumber read,
@@ -332,7 +332,7 @@ internal sealed class PersonRowReader(
         if (field == ImportField.PersonalId && value is not null && birth is { } born)
         {
             findings.NumberChecked++;
-            if (!MemberNumbers.Fits(value, born, sex))
+            if (!MemberNumbers.MatchesBirthAndSex(value, born, sex))
             {
                 var place = new LinePlace(plan.Name, row.Number).ToString();
                 findings.NumberWrong.Add(place);

@@ -10,12 +10,12 @@ public static class ReadRefusals
         "Không đọc được tệp Excel đời cũ này. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
         "This file is in an old Excel format that cannot be read. Open it in Excel and save it as .xlsx."
     );
-    public static readonly Refusal OtherOffice = new(
+    public static readonly Refusal OtherSpreadsheetFormat = new(
         "other-office",
         "Đây không phải tệp .xlsx. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
         "This is not an .xlsx file. Open it in Excel and save it as .xlsx."
     );
-    public static readonly Refusal Locked = new(
+    public static readonly Refusal PasswordProtected = new(
         "locked",
         "Tệp có mật khẩu. Bỏ mật khẩu rồi tải lại.",
         "The file is password-protected. Remove the password and upload it again."
@@ -87,12 +87,12 @@ public static class ReadRefusals
         "Không tìm thấy dòng tiêu đề có “Tên tổ chức đảng”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",
         "No header row with “Tên tổ chức đảng” was found. Choose the header row, or download the sample file."
     );
-    public static readonly Refusal AreOrganisations = new(
+    public static readonly Refusal IsOrganisationList = new(
         "other-list",
         "Tệp này là danh sách tổ chức đảng.",
         "This file is a list of organisations."
     );
-    public static readonly Refusal AreMembers = new(
+    public static readonly Refusal IsMemberList = new(
         "other-list",
         "Tệp này là danh sách đảng viên.",
         "This file is a list of members."

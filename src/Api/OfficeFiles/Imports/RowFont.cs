@@ -12,17 +12,17 @@ internal static class RowFont
     /// </summary>
     public static FontEncoding[] Find(TableFileRow row, SheetPlan plan)
     {
-        var (name, ofSheet) = (plan.TypedName(row), plan.Encoding);
-        var ofCells = OfCells(row, ofSheet);
-        var expected = ofCells ?? ofSheet;
+        var (name, sheetFont) = (plan.TypedName(row), plan.Encoding);
+        var cellsFont = DetectFromCells(row, sheetFont);
+        var expected = cellsFont ?? sheetFont;
         if (!OldFonts.MayBeOld(name))
             return VietnameseWords.HasForeignLetter(name) ? [] : [expected];
         var isPlainlyUnicode = expected == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
-        if (isPlainlyUnicode && (ofCells is not null || VietnameseWords.AreAllSyllables(name)))
+        if (isPlainlyUnicode && (cellsFont is not null || VietnameseWords.AreAllSyllables(name)))
             return [expected];
 
         var best = BestFonts(name, expected);
-        var isProven = best.Contains(expected) && (ofCells is not null || isPlainlyUnicode);
+        var isProven = best.Contains(expected) && (cellsFont is not null || isPlainlyUnicode);
         if (isProven)
             best = [expected];
         // A name in a minority language may be only partly Vietnamese. So the user is asked here only if the decoded
@@ -32,7 +32,7 @@ internal static class RowFont
         if (isProven)
             return best;
         // It may be a Unicode name in a minority language, so Unicode stays among the choices.
-        var mayBeUnicode = ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
+        var mayBeUnicode = sheetFont == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
         return mayBeUnicode ? [.. best.Prepend(FontEncoding.Unicode).Distinct()] : best;
     }
 
@@ -40,18 +40,18 @@ internal static class RowFont
     /// Decodes a text when the user cannot be asked. A font other than the sheet's is used only if it gives Vietnamese
     /// words.
     /// </summary>
-    public static string Decode(string text, FontEncoding ofSheet)
+    public static string Decode(string text, FontEncoding sheetFont)
     {
-        if (!OldFonts.MayBeOld(text) || ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(text))
+        if (!OldFonts.MayBeOld(text) || sheetFont == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(text))
             return text;
-        var best = OldFonts.Decode(text, BestFonts(text, ofSheet).FirstOrDefault(ofSheet));
-        return VietnameseWords.AreAllSyllables(best) ? best : OldFonts.Decode(text, ofSheet);
+        var best = OldFonts.Decode(text, BestFonts(text, sheetFont).FirstOrDefault(sheetFont));
+        return VietnameseWords.AreAllSyllables(best) ? best : OldFonts.Decode(text, sheetFont);
     }
 
     /// <summary>The font that the row's letters prove; null if they would fit several.</summary>
-    private static FontEncoding? OfCells(TableFileRow row, FontEncoding ofSheet)
+    private static FontEncoding? DetectFromCells(TableFileRow row, FontEncoding sheetFont)
     {
-        string? old = null;
+        string? oldFontText = null;
         var hasUnicode = false;
         for (var column = 0; column < row.Width; column++)
         {
@@ -60,14 +60,14 @@ internal static class RowFont
             if (OldFonts.HasUnicodeLetter(text))
                 hasUnicode = true;
             else if (VietnameseWords.HasForeignLetter(text))
-                old ??= text;
+                oldFontText ??= text;
         }
-        if (hasUnicode && (old is null || ofSheet == FontEncoding.Unicode))
+        if (hasUnicode && (oldFontText is null || sheetFont == FontEncoding.Unicode))
             return FontEncoding.Unicode;
-        if (old is null)
+        if (oldFontText is null)
             return null;
-        return ofSheet != FontEncoding.Unicode ? ofSheet
-            : BestFonts(old, ofSheet) is [var only] && VietnameseWords.AreAllSyllables(OldFonts.Decode(old, only))
+        return sheetFont != FontEncoding.Unicode ? sheetFont
+            : BestFonts(oldFontText, sheetFont) is [var only] && VietnameseWords.AreAllSyllables(OldFonts.Decode(oldFontText, only))
                 ? only
             : null;
     }

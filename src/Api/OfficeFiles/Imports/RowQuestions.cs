@@ -36,7 +36,7 @@ public static class RowQuestions
     /// <summary>
     /// Asks about a text that looks like a status, but is in a column of remarks or another custom column.
     /// </summary>
-    internal static ReadQuestion IsStatus(string words, string column) =>
+    internal static ReadQuestion WhetherStatus(string words, string column) =>
         new(
             IdOf(words),
             new(
@@ -49,11 +49,11 @@ public static class RowQuestions
     /// <summary>
     /// Returns the status that the user chose for these words. Null if the question is still unanswered.
     /// </summary>
-    internal static ListedStatus? Answered(string words, IReadOnlyDictionary<string, string> answers)
+    internal static ListedStatus? FindAnsweredStatus(string words, IReadOnlyDictionary<string, string> answers)
     {
         var answer = answers.GetValueOrDefault(IdOf(words));
         return answer == AsWritten.Id
-            ? MemberWords.State(words)
+            ? MemberWords.ParseStatus(words)
             : Statuses.FirstOrDefault(status => status.Choice.Id == answer).Status;
     }
 

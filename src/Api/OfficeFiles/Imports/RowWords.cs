@@ -31,7 +31,7 @@ internal static partial class RowWords
     /// <summary>
     /// Matches column numbers in a list whose rows may be small numbers too, such as marks. They must count up from 1 without a gap.
     /// </summary>
-    public static bool CountsColumns(TableFileRow row)
+    public static bool IsStrictNumbering(TableFileRow row)
     {
         if (!IsNumbering(row))
             return false;

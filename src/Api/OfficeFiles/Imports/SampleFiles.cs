@@ -51,7 +51,7 @@ public static class SampleFiles
         );
         if (kind == ListKind.Members)
         {
-            writer.Row(
+            writer.WriteRow(
                 "99.001.001",
                 "Chi bộ thôn 1",
                 Examples.People[0],
@@ -77,7 +77,7 @@ public static class SampleFiles
                 "Trung cấp",
                 "Không"
             );
-            writer.Row(
+            writer.WriteRow(
                 "99.001.001",
                 "Chi bộ thôn 1",
                 Examples.People[1],
@@ -92,7 +92,7 @@ public static class SampleFiles
                 Day(1991, 2, 3),
                 "Chính thức"
             );
-            writer.Row(
+            writer.WriteRow(
                 "99.001.002",
                 "Chi bộ thôn 2",
                 Examples.People[2],
@@ -109,7 +109,7 @@ public static class SampleFiles
             );
             return;
         }
-        writer.Row(
+        writer.WriteRow(
             "99.001",
             $"Đảng bộ xã {Examples.Mark}",
             "Example Commune Party Organisation",
@@ -119,7 +119,7 @@ public static class SampleFiles
             "Đồng bào dân tộc thiểu số",
             Day(2025, 7, 1)
         );
-        writer.Row(
+        writer.WriteRow(
             "99.001.001",
             $"Chi bộ thôn 1 {Examples.Mark}",
             "Example Hamlet 1 Cell",
@@ -129,7 +129,7 @@ public static class SampleFiles
             default,
             Day(2025, 7, 1)
         );
-        writer.Row(
+        writer.WriteRow(
             "99.001.002",
             $"Chi bộ thôn 2 {Examples.Mark}",
             "Example Hamlet 2 Cell",

@@ -42,7 +42,7 @@ internal sealed class SheetScan
         Plan!.Details =
         [
             .. from column in columns
-            let id = column.Meaning == ColumnMeanings.Own ? MemberDetails.OwnPrefix + column.Title : column.Meaning
+            let id = column.Meaning == ColumnMeanings.Own ? MemberDetails.CustomPrefix + column.Title : column.Meaning
             where column.Meaning == ColumnMeanings.Own || MemberDetails.KnownIds.Contains(id)
             select (column.Position, id),
         ];
@@ -68,7 +68,7 @@ internal sealed class SheetScan
                 header is not { HasName: true }
                 && Headers.Find(first, other, context with { HeaderRow = null }) is { HasName: true };
             if (header is not { HasName: true })
-                FirstRows = Shown(top);
+                FirstRows = PreviewRows(top);
             if (header is null || IsOtherKind)
                 return;
             var below = top.Where(row => row.Number > header.LastRow).ToList();
@@ -84,8 +84,8 @@ internal sealed class SheetScan
                         )
                         .Where(text => text.Length > 0),
                 ]);
-            var (scope, cells, words) = TitleRows.Scope(titles, names, context.Scope);
-            AsOf = TitleRows.AsOf(titles, context.Today);
+            var (scope, cells, words) = TitleRows.FindScope(titles, names, context.Scope);
+            AsOf = TitleRows.FindAsOfDate(titles, context.Today);
             Plan = new SheetPlan(sheet, file.Sheets[sheet].Name, header, encoding, scope, cells, words);
             Survey = new ColumnSurvey(Plan, context.Today);
             examples = new ColumnExamples(Plan, kind);
@@ -110,7 +110,7 @@ internal sealed class SheetScan
     /// <summary>
     /// Returns the first rows for the preview. Empty rows are included, so that each row keeps its position.
     /// </summary>
-    private static ImmutableArray<ImmutableArray<string>> Shown(List<TableFileRow> top)
+    private static ImmutableArray<ImmutableArray<string>> PreviewRows(List<TableFileRow> top)
     {
         var rows = top.Take(ShownRows).Where(row => row.Number <= SampleRows).ToDictionary(row => row.Number);
         return [.. Enumerable.Range(1, rows.Keys.DefaultIfEmpty().Max()).Select(Cells)];

@@ -18,23 +18,23 @@ internal sealed class StatusReader(IReadOnlyDictionary<string, string> answers, 
         string? unclear = null;
         var status = new ListedStatus(null, [], false);
         if (typed is not null)
-            Add(MemberWords.State(typed) ?? Ask(RowQuestions.WhichStatus(typed), typed));
+            Add(MemberWords.ParseStatus(typed) ?? Ask(RowQuestions.WhichStatus(typed), typed));
         foreach (var (id, text) in details)
-            if (id.StartsWith(MemberDetails.OwnPrefix, StringComparison.Ordinal) && SaysMore(text))
-                Add(Ask(RowQuestions.IsStatus(text, id[MemberDetails.OwnPrefix.Length..]), text));
+            if (id.StartsWith(MemberDetails.CustomPrefix, StringComparison.Ordinal) && AddsToStatus(text))
+                Add(Ask(RowQuestions.WhetherStatus(text, id[MemberDetails.CustomPrefix.Length..]), text));
         return (status, unclear);
 
-        bool SaysMore(string text) =>
+        bool AddsToStatus(string text) =>
             !status.Gone
             && text.Length <= MaxStatusLength
             && text.Any(char.IsLetter)
-            && MemberWords.State(text) is { } said
+            && MemberWords.ParseStatus(text) is { } said
             && (said.Gone || said.Marks.Except(status.Marks).Any());
 
         ListedStatus? Ask(ReadQuestion question, string words)
         {
             questions.Add(question);
-            var answered = RowQuestions.Answered(words, answers);
+            var answered = RowQuestions.FindAnsweredStatus(words, answers);
             unclear ??= answered is null ? words : null;
             return answered;
         }

@@ -27,22 +27,22 @@ public sealed partial class TitleReader(
 )
 {
     // a province's list repeats a few titles thousands of times
-    private readonly Dictionary<string, PartyTitle[]> split = [];
+    private readonly Dictionary<string, PartyTitle[]> parsedTitles = [];
 
     public TitleMeaning[] Read(string titles, OrganisationId cell)
     {
-        if (!split.TryGetValue(titles, out var parts))
-            split[titles] = parts = [.. PartyTitle.Parse(titles)];
+        if (!parsedTitles.TryGetValue(titles, out var parts))
+            parsedTitles[titles] = parts = [.. PartyTitle.Parse(titles)];
         return Array.ConvertAll(parts, title => Read(title, cell));
     }
 
     private TitleMeaning Read(PartyTitle title, OrganisationId cell)
     {
         var answer = answers.GetValueOrDefault(TitleQuestions.IdOf(title));
-        var post = MemberWords.Post(title.Words, directory.Roles);
-        var seat = post is null ? title.Seat() : null;
+        var post = MemberWords.ParsePost(title.Words, directory.Roles);
+        var seat = post is null ? title.FindSeat() : null;
         if ((post?.Level ?? seat?.Level) is not { } level)
-            return Unknown(title, cell, answer);
+            return ReadUnknown(title, cell, answer);
         // a plain cell has no clerk or organisation officer: they work for a committee
         if (
             post is (var role, PostLevel.Cell)
@@ -52,7 +52,7 @@ public sealed partial class TitleReader(
 
         var places = PlacesOf(title, level, cell);
         if (places.Length == 0)
-            return Unknown(title, cell, answer);
+            return ReadUnknown(title, cell, answer);
         var place = answer == TitleQuestions.Commune ? places[^1] : places[0];
         return new(title)
         {
@@ -62,7 +62,7 @@ public sealed partial class TitleReader(
         };
     }
 
-    private TitleMeaning Unknown(PartyTitle title, OrganisationId cell, string? answer)
+    private TitleMeaning ReadUnknown(PartyTitle title, OrganisationId cell, string? answer)
     {
         var meaning = new TitleMeaning(title)
         {
@@ -92,7 +92,7 @@ public sealed partial class TitleReader(
         if (committees.Length < 2)
             return committees;
         var matches = committees.Where(committee => Mentions(NameWithoutPrefix(committee)));
-        if (OfCommune().IsMatch(title.Key))
+        if (CommuneTitle().IsMatch(title.Key))
             matches = matches.Append(committees[^1]);
         if (Mentions("bo phan"))
             matches = matches.Concat(OfType(OrganisationTypes.IsSectional));
@@ -112,5 +112,5 @@ public sealed partial class TitleReader(
     [GeneratedRegex(
         @"(?:dang uy|dang bo|du|db|uy vien|duv|bch|chap hanh|btv|thuong vu|ubkt|kiem tra) (?:xa|phuong|dac khu)\b"
     )]
-    private static partial Regex OfCommune();
+    private static partial Regex CommuneTitle();
 }

@@ -12,19 +12,19 @@ internal static partial class TitleRows
     /// Returns the organisation that the title names within the importer's own. If the title names a cell, also returns all matching cells.
     /// If it names an organisation outside, returns that one, so that none of the list's rows will be matched.
     /// </summary>
-    public static (OrganisationId Scope, ImmutableArray<OrganisationId> Cells, string? Words) Scope(
+    public static (OrganisationId Scope, ImmutableArray<OrganisationId> Cells, string? Words) FindScope(
         IEnumerable<string> texts,
         OrganisationNames names,
-        OrganisationId own
+        OrganisationId importerScope
     )
     {
-        var scope = own;
+        var scope = importerScope;
         var cells = ImmutableArray<OrganisationId>.Empty;
         var words = (string?)null;
         foreach (var text in texts)
         foreach (var name in NamesIn(text))
         {
-            var found = names.Anywhere(name);
+            var found = names.FindAnywhere(name);
             var within = found.Where(organisation => names.IsWithin(organisation, scope)).ToImmutableArray();
             if (within.Length == 1)
                 scope = within[0];
@@ -41,7 +41,7 @@ internal static partial class TitleRows
     }
 
     /// <summary>Finds the date of the data in a title such as "Số liệu tính đến ngày 17 tháng 12 năm 2026".</summary>
-    public static DateOnly? AsOf(IEnumerable<string> texts, DateOnly today)
+    public static DateOnly? FindAsOfDate(IEnumerable<string> texts, DateOnly today)
     {
         foreach (var text in texts)
             if (

@@ -9,14 +9,14 @@ namespace Procedures.Api.OfficeFiles.Imports;
 internal static partial class VietnameseWords
 {
     /// <summary>Characters that old fonts use for letters, and that no language of Vietnam has.</summary>
-    private static readonly SearchValues<char> Foreign = SearchValues.Create(
+    private static readonly SearchValues<char> ForeignLetters = SearchValues.Create(
         "¡¢£¤¥¦§¨©ª«¬\u00AD®µ¶·¸¹»¼½¾ÄÅÆÇËÎÏÖ×ØÛÜÞßäåæçëîïö÷øûüþ"
     );
 
     private static readonly char[] Separators = [' ', ',', '.', '-', '(', ')'];
 
     /// <summary>Common words of names that are also valid words when they are read in another font, or that such a reading gives.</summary>
-    private static readonly FrozenSet<string> Common = (
+    private static readonly FrozenSet<string> CommonNameWords = (
         "lê ngô tô lý lò võ vũ bùi phùng nông sùng tùng hùng dũng hòa hoà tâm vân công thúy thùy thụy tú phú phúc cúc trúc bình "
         + "lộc hội thế tiến lực trực phụng thục hóa kiên liên yên nguyên trâm ngân lâm châu khôi nhân quân tân dân hân quyên duyên "
         + "uyên thiên thông khánh thái giáp bá trí chí chính bích xuân thôn bộ"
@@ -24,23 +24,23 @@ internal static partial class VietnameseWords
         .Split(' ')
         .ToFrozenSet();
 
-    public static bool HasForeignLetter(string text) => text.AsSpan().ContainsAny(Foreign);
+    public static bool HasForeignLetter(string text) => text.AsSpan().ContainsAny(ForeignLetters);
 
     /// <summary>One point for each word that is spelled as a Vietnamese syllable, and another if it is common in names.</summary>
     public static int Score(string text) =>
-        Words(text)
+        NonAsciiWords(text)
             .Sum(word =>
                 !IsSyllable(word) ? 0
-                : Common.Contains(word.ToLowerInvariant()) ? 2
+                : CommonNameWords.Contains(word.ToLowerInvariant()) ? 2
                 : 1
             );
 
-    public static bool AreAllSyllables(string text) => Words(text).All(IsSyllable);
+    public static bool AreAllSyllables(string text) => NonAsciiWords(text).All(IsSyllable);
 
     public static bool HasNoSyllable(string text) => !text.Split(Separators).Any(IsSyllable);
 
     /// <summary>ASCII words are left out, because they read the same in every font.</summary>
-    private static IEnumerable<string> Words(string text) =>
+    private static IEnumerable<string> NonAsciiWords(string text) =>
         text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => !Ascii.IsValid(word));
 
     private static bool IsSyllable(string word)

@@ -6,22 +6,22 @@ public static class ParserCommand
     public const string Name = "parse-upload";
 
     /// <summary>The first byte of the output. A failure before it is not the fault of the file.</summary>
-    internal const byte Ready = (byte)'>';
+    internal const byte ReadySignal = (byte)'>';
 
     /// <summary>The exit code after an exception. The output then is a <see cref="ParserFailure"/>.</summary>
-    internal const int Thrown = 2;
+    internal const int ExceptionExitCode = 2;
 
     /// <returns>the exit code</returns>
     public static int Run()
     {
         ProtectTheHost();
         using var output = Console.OpenStandardOutput();
-        output.WriteByte(Ready);
+        output.WriteByte(ReadySignal);
         output.Flush();
         try
         {
             var input = Console.OpenStandardInput();
-            var job = JobIn(input);
+            var job = ReadJob(input);
             new Thread(() => ExitWhenClosed(input)) { IsBackground = true }.Start();
             output.Write(job.Answer());
             return 0;
@@ -31,11 +31,11 @@ public static class ParserCommand
 #pragma warning restore CA1031
         {
             output.Write(JsonSerializer.SerializeToUtf8Bytes(ParserFailure.From(thrown), ParserProcess.Json));
-            return Thrown;
+            return ExceptionExitCode;
         }
     }
 
-    internal static byte[] RequestOf(ParserJob job)
+    internal static byte[] SerializeJob(ParserJob job)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(job, job.GetType(), ParserProcess.Json);
         using var request = new MemoryStream();
@@ -46,7 +46,7 @@ public static class ParserCommand
         return request.ToArray();
     }
 
-    private static ParserJob JobIn(Stream input)
+    private static ParserJob ReadJob(Stream input)
     {
         using var reader = new BinaryReader(input, System.Text.Encoding.UTF8, leaveOpen: true);
         var type = typeof(ParserJob).Assembly.GetType(reader.ReadString(), throwOnError: true)!;

@@ -11,7 +11,7 @@ namespace Procedures.Api.OfficeFiles.Isolation;
 public static class ParserProcess
 {
     private const string ProgramName = "Procedures.Api";
-    private const int MaxAtOnce = 2;
+    private const int MaxConcurrent = 2;
     private const long MaxAnswerBytes = 64 * 1024 * 1024;
     private const int EndedBySigterm = 143;
 
@@ -25,14 +25,14 @@ public static class ParserProcess
     /// </summary>
     private static readonly string[] InheritedVariables = ["HOME", "LD_LIBRARY_PATH", "SystemRoot"];
 
-    private static readonly SemaphoreSlim Turns = new(MaxAtOnce);
+    private static readonly SemaphoreSlim Slots = new(MaxConcurrent);
 
     /// <exception cref="InvalidOperationException">The process could not start or was shut down, which says nothing about the file.</exception>
     public static Task<ParserResult<TAnswer>> RunAsync<TAnswer>(
         ParserJob<TAnswer> job,
         CancellationToken cancel = default
     )
-        where TAnswer : class => RunAsync(job, ParserLimits.Usual, cancel);
+        where TAnswer : class => RunAsync(job, ParserLimits.Default, cancel);
 
     internal static async Task<ParserResult<TAnswer>> RunAsync<TAnswer>(
         ParserJob<TAnswer> job,
@@ -41,17 +41,17 @@ public static class ParserProcess
     )
         where TAnswer : class
     {
-        await Turns.WaitAsync(cancel);
+        await Slots.WaitAsync(cancel);
         try
         {
             using var answer = new MemoryStream();
-            return await FailureOfAsync(job, limits, answer, cancel) is { } failure
+            return await RunInChildProcessAsync(job, limits, answer, cancel) is { } failure
                 ? new(Answer: null, failure)
                 : new(Read<TAnswer>(answer), Failure: null);
         }
         finally
         {
-            Turns.Release();
+            Slots.Release();
         }
     }
 
@@ -73,7 +73,7 @@ public static class ParserProcess
         JsonSerializer.Deserialize<T>(output.GetBuffer().AsSpan(0, (int)output.Length), Json);
 
     /// <returns>null if the process has written its whole answer</returns>
-    private static async Task<ParserFailure?> FailureOfAsync(
+    private static async Task<ParserFailure?> RunInChildProcessAsync(
         ParserJob job,
         ParserLimits limits,
         MemoryStream answer,
@@ -88,7 +88,7 @@ public static class ParserProcess
             await WaitUntilReadyAsync(process, cancel);
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
             timeout.CancelAfter(limits.Time);
-            await using var killing = timeout.Token.Register(process.Kill);
+            await using var killOnTimeout = timeout.Token.Register(process.Kill);
             await ExchangeAsync(process, job, answer);
             await process.WaitForExitAsync(CancellationToken.None);
             cancel.ThrowIfCancellationRequested();
@@ -99,7 +99,7 @@ public static class ParserProcess
                 ),
                 _ when answer.Length > MaxAnswerBytes => new("The answer is too long.", IsOverLimit: true),
                 0 => null,
-                ParserCommand.Thrown => Read<ParserFailure>(answer),
+                ParserCommand.ExceptionExitCode => Read<ParserFailure>(answer),
                 _ when timeout.IsCancellationRequested => new("The time ran out.", IsOverLimit: true),
                 var code => new($"The process crashed with the exit code {code}."),
             };
@@ -114,7 +114,7 @@ public static class ParserProcess
     {
         var greeting = new byte[1];
         var count = await process.StandardOutput.BaseStream.ReadAsync(greeting, cancel);
-        if (count == 0 || greeting[0] != ParserCommand.Ready)
+        if (count == 0 || greeting[0] != ParserCommand.ReadySignal)
             throw new InvalidOperationException(
                 $"{process.StartInfo.FileName} did not start to read an uploaded file."
             );
@@ -125,7 +125,7 @@ public static class ParserProcess
     {
         try
         {
-            await process.StandardInput.BaseStream.WriteAsync(ParserCommand.RequestOf(job));
+            await process.StandardInput.BaseStream.WriteAsync(ParserCommand.SerializeJob(job));
             await process.StandardInput.BaseStream.FlushAsync();
         }
         catch (IOException)
@@ -158,5 +158,5 @@ public static class ParserProcess
 /// <param name="Time">from the moment at which the process is ready</param>
 internal sealed record ParserLimits(TimeSpan Time, long HeapBytes)
 {
-    public static readonly ParserLimits Usual = new(TimeSpan.FromMinutes(2), HeapBytes: 512L * 1024 * 1024);
+    public static readonly ParserLimits Default = new(TimeSpan.FromMinutes(2), HeapBytes: 512L * 1024 * 1024);
 }

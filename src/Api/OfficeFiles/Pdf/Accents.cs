@@ -15,12 +15,12 @@ internal static class Accents
     private const double Gap = 0.04;
 
     /// <summary>An accent whose ink begins higher than this belongs above its letter.</summary>
-    private const double LowestAbove = 0.45;
+    private const double MinHeightOfUpperAccent = 0.45;
 
     public static bool IsAccent(char sign) => char.GetUnicodeCategory(sign) == UnicodeCategory.NonSpacingMark;
 
     /// <param name="letter">a letter, and then its accents from the nearest to the farthest</param>
-    public static IEnumerable<PlacedAccent> On(string letter, FontFile font)
+    public static IEnumerable<PlacedAccent> PlaceOn(string letter, FontFile font)
     {
         var (_, _, bottom, top) = font.InkOf(letter[0]);
         // the horn of ơ is not part of its body, so the breve goes above the o
@@ -29,7 +29,7 @@ internal static class Accents
         {
             var ink = font.InkOf(accent);
             var up = 0.0;
-            if (ink.Bottom > LowestAbove)
+            if (ink.Bottom > MinHeightOfUpperAccent)
             {
                 up = top + Gap - ink.Bottom;
                 top = ink.Top + up;

@@ -11,7 +11,7 @@ internal static class ArchiveFormat
 {
     private const string ColourProfile = "PdfSharp.Resources.sRGB2014.icc";
 
-    private static ReadOnlySpan<byte> Claim =>
+    private static ReadOnlySpan<byte> ConformanceClaim =>
         """<rdf:Description rdf:about="" xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">"""u8
         + "<pdfaid:part>2</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance>"u8;
 
@@ -66,6 +66,6 @@ internal static class ArchiveFormat
         var rest = file[file.LastIndexOf("""<rdf:Description rdf:about="" xmlns:xmpMM="""u8)..];
         var ids = rest[..rest.IndexOf("</rdf:Description>"u8)];
         ids.Fill((byte)' ');
-        Claim.CopyTo(ids);
+        ConformanceClaim.CopyTo(ids);
     }
 }

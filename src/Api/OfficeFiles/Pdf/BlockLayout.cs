@@ -13,7 +13,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     private sealed record Row(List<Cell> Cells, bool IsHead, bool StaysWithNext);
 
     /// <summary>A taller row may be split across pages. A taller table header is not repeated.</summary>
-    private double TallestRow => pageHeight / 2;
+    private double MaxRowHeight => pageHeight / 2;
 
     public IEnumerable<Strip> LayOut(Block block, double width) =>
         block.Element switch
@@ -27,7 +27,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     {
         var hasBorders = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.BorderedTable;
         var rows = tableRows
-            .Select(row => Read(row, hasBorders ? PaperLayout.Padding : 0))
+            .Select(row => ReadRow(row, hasBorders ? PaperLayout.Padding : 0))
             .SelectMany(SplitIfTall)
             .ToList();
         var head = new List<Strip>();
@@ -36,7 +36,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
             var strip = hasBorders ? WithBorders(row, rows.ElementAtOrDefault(at + 1)) : SideBySide(row);
             if (row.IsHead)
                 head.Add(strip);
-            var repeatsHead = !row.IsHead && head.Sum(line => line.Height) < TallestRow;
+            var repeatsHead = !row.IsHead && head.Sum(line => line.Height) < MaxRowHeight;
             yield return strip with
             {
                 StaysWithNext = row.IsHead || row.StaysWithNext,
@@ -45,7 +45,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
         }
     }
 
-    private Row Read(W.TableRow row, int padding)
+    private Row ReadRow(W.TableRow row, int padding)
     {
         var cells = new List<Cell>();
         var left = 0;
@@ -75,7 +75,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     /// <summary>Cuts a tall row into rows of one line.</summary>
     private IEnumerable<Row> SplitIfTall(Row row)
     {
-        if (row.Cells.TrueForAll(cell => cell.Lines.Sum(line => line.Before + line.Height + line.After) < TallestRow))
+        if (row.Cells.TrueForAll(cell => cell.Lines.Sum(line => line.Before + line.Height + line.After) < MaxRowHeight))
             return [row];
         var count = row.Cells.Max(cell => cell.Lines.Count);
         return Enumerable

@@ -22,10 +22,10 @@ internal sealed class FontFile
     public const string TextFamily = "Liberation Serif";
 
     /// <summary>It has the ticks, boxes and arrows that the font of the text lacks.</summary>
-    public const string SignFamily = "DejaVu Sans";
+    public const string SymbolFamily = "DejaVu Sans";
 
     public static readonly FontFile Regular = new("LiberationSerif-Regular");
-    public static readonly FontFile Signs = new("DejaVuSans");
+    public static readonly FontFile Symbols = new("DejaVuSans");
     private static readonly FontFile Bold = new("LiberationSerif-Bold");
     private static readonly FontFile Italic = new("LiberationSerif-Italic");
     private static readonly FontFile BoldItalic = new("LiberationSerif-BoldItalic");
@@ -48,7 +48,7 @@ internal sealed class FontFile
     public static FontFile Get(string family, bool bold, bool italic) =>
         (family, bold, italic) switch
         {
-            (SignFamily, _, _) => Signs,
+            (SymbolFamily, _, _) => Symbols,
             (_, true, true) => BoldItalic,
             (_, true, false) => Bold,
             (_, false, true) => Italic,
@@ -64,7 +64,7 @@ internal sealed class FontFile
     }
 
     /// <summary>Whether the font prints all of a text as its writer saw it.</summary>
-    public bool Prints(string text) => text.All(letter => CanBeSet(letter) && GlyphOf(letter) != 0);
+    public bool CanPrint(string text) => text.All(letter => CanBeTypeset(letter) && GlyphOf(letter) != 0);
 
     public Ink InkOf(char letter)
     {
@@ -80,7 +80,7 @@ internal sealed class FontFile
     /// Excludes private-use characters (they differ by font), surrogate pairs (PDFsharp writes them wrongly) and
     /// right-to-left scripts.
     /// </summary>
-    private static bool CanBeSet(char letter) =>
+    private static bool CanBeTypeset(char letter) =>
         char.GetUnicodeCategory(letter) is not (UnicodeCategory.PrivateUse or UnicodeCategory.Surrogate)
         && letter is not (>= '\u0590' and <= '\u08FF' or >= '\uFB1D' and <= '\uFDFF' or >= '\uFE70' and <= '\uFEFC');
 }

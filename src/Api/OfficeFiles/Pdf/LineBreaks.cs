@@ -27,27 +27,27 @@ internal static class LineBreaks
     )
     {
         var line = new List<Piece>();
-        var used = indent;
-        foreach (var word in Words(pieces).SelectMany(word => SplitIfLong(word, width - indent, typeface)))
+        var usedWidth = indent;
+        foreach (var word in GroupIntoWords(pieces).SelectMany(word => SplitIfLong(word, width - indent, typeface)))
         {
             var needed = word.Sum(piece => piece.Width);
             var isBreak = word[0].IsBreak;
-            var isFull = !isBreak && !word[0].IsSpace && line.Count > 0 && used + needed > width;
+            var isFull = !isBreak && !word[0].IsSpace && line.Count > 0 && usedWidth + needed > width;
             if (isBreak || isFull)
             {
                 yield return new(line is [.. var words, { IsSpace: true }] ? words : line, isFull);
                 line = [];
-                used = 0;
+                usedWidth = 0;
             }
             if (!isBreak)
                 line.AddRange(word);
-            used += needed;
+            usedWidth += needed;
         }
         yield return new(line, IsFull: false);
     }
 
     /// <summary>A word may change its font in the middle: a bold name and its comma stay on one line.</summary>
-    private static IEnumerable<List<Piece>> Words(IEnumerable<Piece> pieces)
+    private static IEnumerable<List<Piece>> GroupIntoWords(IEnumerable<Piece> pieces)
     {
         var word = new List<Piece>();
         foreach (var piece in pieces)

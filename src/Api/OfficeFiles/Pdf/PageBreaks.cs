@@ -28,16 +28,16 @@ internal static class PageBreaks
 
     private static int EndOfPage(List<Strip> strips, int start, double room)
     {
-        var used = strips[start].Before + strips[start].Height;
+        var usedHeight = strips[start].Before + strips[start].Height;
         int? lastBreak = null;
         for (var next = start + 1; next < strips.Count; next++)
         {
             var above = strips[next - 1];
             if (!above.StaysWithNext)
                 lastBreak = next;
-            used += strips[next].GapAfter(above) + strips[next].Height;
+            usedHeight += strips[next].GapAfter(above) + strips[next].Height;
             // strips that should stay together are split when they fill a whole page
-            if (used > room)
+            if (usedHeight > room)
                 return lastBreak ?? next;
         }
         return strips.Count;

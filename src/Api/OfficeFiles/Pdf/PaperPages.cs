@@ -7,12 +7,12 @@ namespace Procedures.Api.OfficeFiles.Pdf;
 /// <summary>One paper, laid out on pages.</summary>
 internal sealed class PaperPages
 {
-    private const int CodeSize = 709;
-    private const int NumberBaseline = PaperLayout.NumberAt + 250;
+    private const int QrCodeSize = 709;
+    private const int NumberBaseline = PaperLayout.PageNumberOffset + 250;
 
     private readonly Typeface typeface;
-    private readonly byte[]? code;
-    private readonly string? ownFooter;
+    private readonly byte[]? qrCode;
+    private readonly string? paperFooter;
     private readonly int width;
     private readonly int height;
     private readonly List<List<Strip>> pages;
@@ -21,8 +21,8 @@ internal sealed class PaperPages
     {
         var parsed = new ParsedPaper(paper);
         this.typeface = typeface;
-        code = paper.QrCode;
-        ownFooter = paper.Footer;
+        qrCode = paper.QrCode;
+        paperFooter = paper.Footer;
         width = parsed.IsLandscape ? PaperLayout.Height : PaperLayout.Width;
         height = parsed.IsLandscape ? PaperLayout.Width : PaperLayout.Height;
 
@@ -51,18 +51,18 @@ internal sealed class PaperPages
             using var graphics = XGraphics.FromPdfPage(page);
             if (at > 0)
                 Centred($"{at + 1}", typeface.Font(PaperLayout.BodyFontSize), NumberBaseline).Draw(graphics);
-            else if (code is not null)
-                new CodeMark(PaperLayout.Left, PaperLayout.Edge, CodeSize, code).Draw(graphics);
+            else if (qrCode is not null)
+                new CodeMark(PaperLayout.Left, PaperLayout.EdgeOffset, QrCodeSize, qrCode).Draw(graphics);
             foreach (var mark in Strip.Stack(strips).Marks)
                 mark.Moved(PaperLayout.Left, PaperLayout.Top).Draw(graphics);
-            if (ownFooter is { Length: > 0 })
-                Centred(ownFooter, typeface.Font(PaperLayout.FooterFontSize, bold: true), height - PaperLayout.FooterAt)
+            if (paperFooter is { Length: > 0 })
+                Centred(paperFooter, typeface.Font(PaperLayout.FooterFontSize, bold: true), height - PaperLayout.FooterOffset)
                     .Draw(graphics);
             if (footer is not null)
                 Centred(
                         footer(file.PageCount),
                         typeface.Font(PaperLayout.FooterFontSize),
-                        height - PaperLayout.NumberAt
+                        height - PaperLayout.PageNumberOffset
                     )
                     .Draw(graphics);
         }

@@ -9,12 +9,12 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
 {
     /// <summary>Word puts the baseline at this share of a line of exact height.</summary>
     private const double Baseline = 0.8;
-    private const int UnderlineBelow = 40;
+    private const int UnderlineOffset = 40;
     private const int SuperscriptRise = 100;
     private const int SubscriptRise = -40;
     private static readonly string DottedLine = new('…', 30);
 
-    private readonly Dictionary<int, int> itemsOfList = [];
+    private readonly Dictionary<int, int> itemCountByList = [];
 
     public IEnumerable<Strip> LayOut(W.Paragraph paragraph, double width)
     {
@@ -22,7 +22,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
         var style = WordStyles.StyleOf(properties.ParagraphStyleId?.Val?.Value ?? WordStyles.Body);
         if (WordCurve.PointsIn(paragraph) is [_, ..] curve)
         {
-            yield return new(style.Height, [.. curve.Zip(curve.Skip(1), Between)]);
+            yield return new(style.Height, [.. curve.Zip(curve.Skip(1), LineBetween)]);
             yield break;
         }
         var room = width - style.Left - style.Right;
@@ -53,7 +53,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
         }
     }
 
-    private static LineMark Between((int X, int Y) from, (int X, int Y) to) =>
+    private static LineMark LineBetween((int X, int Y) from, (int X, int Y) to) =>
         new(from.X, from.Y, to.X - from.X, to.Y - from.Y);
 
     private IEnumerable<Piece> PiecesOf(W.Run run, WordStyles.ParagraphStyle style)
@@ -89,7 +89,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     {
         if (run.RunStyle?.Val == WordStyles.PartyName)
             style = style with { Size = PaperLayout.PartyNameFontSize, Bold = true, Underlined = true };
-        var size = run.FontSize?.Val?.Value is { } own ? int.Parse(own, CultureInfo.InvariantCulture) : style.Size;
+        var size = run.FontSize?.Val?.Value is { } explicitSize ? int.Parse(explicitSize, CultureInfo.InvariantCulture) : style.Size;
         var rise = 0;
         if (run.VerticalTextAlignment?.Val?.Value is { } position)
         {
@@ -120,15 +120,15 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
             var width = isStretched && piece.IsSpace ? piece.Width + spare / spaces : piece.Width;
             yield return new TextMark(left, baseline, piece.Text, piece.Font);
             if (piece.IsUnderlined)
-                yield return new LineMark(left, baseline + UnderlineBelow, width);
+                yield return new LineMark(left, baseline + UnderlineOffset, width);
             left += width;
         }
     }
 
     private TextMark Bullet(int list, WordStyles.ParagraphStyle style)
     {
-        itemsOfList[list] = itemsOfList.GetValueOrDefault(list) + 1;
-        var text = lists.MarkOf(list, itemsOfList[list]) + " ";
+        itemCountByList[list] = itemCountByList.GetValueOrDefault(list) + 1;
+        var text = lists.MarkOf(list, itemCountByList[list]) + " ";
         return new(style.Left - PaperLayout.Indent, style.Height * Baseline, text, typeface.Font(style.Size));
     }
 

@@ -17,7 +17,7 @@ public static class PdfFile
     public const string ContentType = "application/pdf";
 
     /// <summary>PDFsharp shares its fonts among all documents, and does not promise that threads may use them at once.</summary>
-    private static readonly Lock OneAtATime = new();
+    private static readonly Lock WriteLock = new();
 
     /// <summary>Each paper begins on a new page and counts its pages from 1.</summary>
     /// <param name="papers">at least one</param>
@@ -70,7 +70,7 @@ public static class PdfFile
 
     private static void Save(Stream to, string title, Action<PdfDocument, Typeface> fill)
     {
-        lock (OneAtATime)
+        lock (WriteLock)
         {
             using var typeface = new Typeface();
             using var file = new PdfDocument { Language = "vi-VN" };

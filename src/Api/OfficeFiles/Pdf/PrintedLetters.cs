@@ -28,12 +28,12 @@ public static class PrintedLetters
                 .Replace(text.Data)
                 .Split([' ', '\t', '\r', '\n', '\f'], StringSplitOptions.RemoveEmptyEntries);
             var line = string.Join(' ', words);
-            if (FontFile.Regular.Prints(line) && line.IsNormalized())
+            if (FontFile.Regular.CanPrint(line) && line.IsNormalized())
                 continue;
             var letters = Split(line).ToList();
             foreach (var (at, letter) in letters.Index())
                 if (IsMissing(letter) && !missing.ContainsKey(letter))
-                    missing[letter] = new(letter, Around(letters, at));
+                    missing[letter] = new(letter, ContextAround(letters, at));
         }
         return [.. missing.Values];
     }
@@ -44,24 +44,24 @@ public static class PrintedLetters
     /// </summary>
     internal static IEnumerable<string> Split(string text)
     {
-        var visible = string.Concat(text.EnumerateRunes().Where(HasInk)).Normalize();
+        var visible = string.Concat(text.EnumerateRunes().Where(IsVisible)).Normalize();
         var letters = StringInfo.GetTextElementEnumerator(visible);
         while (letters.MoveNext())
             yield return letters.GetTextElement();
     }
 
-    private static bool HasInk(Rune sign)
+    private static bool IsVisible(Rune sign)
     {
-        var choosesVariant = sign.Value is >= 0xFE00 and <= 0xFE0F;
+        var isVariationSelector = sign.Value is >= 0xFE00 and <= 0xFE0F;
         var isBroken = sign == Rune.ReplacementChar || sign.Value is 0xFFFE or 0xFFFF;
-        return !choosesVariant
+        return !isVariationSelector
             && !isBroken
             && Rune.GetUnicodeCategory(sign) is not (UnicodeCategory.Format or UnicodeCategory.Control);
     }
 
-    private static bool IsMissing(string letter) => !FontFile.Regular.Prints(letter) && !FontFile.Signs.Prints(letter);
+    private static bool IsMissing(string letter) => !FontFile.Regular.CanPrint(letter) && !FontFile.Symbols.CanPrint(letter);
 
-    private static string Around(List<string> letters, int at)
+    private static string ContextAround(List<string> letters, int at)
     {
         var from = Math.Max(at - LettersAround, 0);
         var to = Math.Min(at + LettersAround + 1, letters.Count);

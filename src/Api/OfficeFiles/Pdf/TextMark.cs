@@ -29,7 +29,7 @@ internal sealed record TextMark(double X, double Y, string Text, XFont Font) : M
         foreach (var letter in PrintedLetters.Split(Text))
         {
             Draw(page, letter[..1], origin);
-            foreach (var (accent, right, up) in Accents.On(letter, FontFile.Get(Font)))
+            foreach (var (accent, right, up) in Accents.PlaceOn(letter, FontFile.Get(Font)))
                 Draw(page, $"{accent}", origin + new XVector(right, -up) * Font.Size);
             origin.X += page.MeasureString(letter, Font).Width;
         }

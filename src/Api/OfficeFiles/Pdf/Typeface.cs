@@ -34,7 +34,7 @@ internal sealed class Typeface : IDisposable
         var fontOfPart = font;
         foreach (var letter in PrintedLetters.Split(word))
         {
-            var fontOfLetter = FontWith(letter, font);
+            var fontOfLetter = FindFontFor(letter, font);
             if (part.Length > 0 && (fontOfLetter ?? font) != fontOfPart)
             {
                 yield return (part.ToString(), fontOfPart);
@@ -49,13 +49,13 @@ internal sealed class Typeface : IDisposable
 
     public void Dispose() => ruler.Dispose();
 
-    private XFont? FontWith(string letter, XFont wanted)
+    private XFont? FindFontFor(string letter, XFont wanted)
     {
-        if (FontFile.Get(wanted).Prints(letter))
+        if (FontFile.Get(wanted).CanPrint(letter))
             return wanted;
-        if (FontFile.Regular.Prints(letter))
+        if (FontFile.Regular.CanPrint(letter))
             return Font(FontFile.TextFamily, wanted.Size, XFontStyleEx.Regular);
-        return FontFile.Signs.Prints(letter) ? Font(FontFile.SignFamily, wanted.Size, XFontStyleEx.Regular) : null;
+        return FontFile.Symbols.CanPrint(letter) ? Font(FontFile.SymbolFamily, wanted.Size, XFontStyleEx.Regular) : null;
     }
 
     private XFont Font(string family, double points, XFontStyleEx style)

@@ -10,9 +10,9 @@ namespace Procedures.Api.OfficeFiles.Secrecy;
 internal static class PdfMarks
 {
     /// <summary>A wider gap separates two columns. It is a multiple of the font's size.</summary>
-    private const double WidestSpace = 2.5;
+    private const double MaxGapInFontSizes = 2.5;
 
-    public static bool AreOn(Page page, PdfDocument pdf) =>
+    public static bool HasMark(Page page, PdfDocument pdf) =>
         PiecesOn(page).Concat(CommentsOn(page, pdf)).Any(SecrecyMarks.IsMark);
 
     /// <summary>The letters that are written one after another in one direction, without their spaces.</summary>
@@ -43,7 +43,7 @@ internal static class PdfMarks
         var across = up * cos - right * sin;
         // the parser gives a slanted letter too small a size
         var size = Math.Max(previous.PointSize, double.Hypot(end.X - start.X, end.Y - start.Y));
-        return Math.Abs(along) <= WidestSpace * size && Math.Abs(across) <= size / 2;
+        return Math.Abs(along) <= MaxGapInFontSizes * size && Math.Abs(across) <= size / 2;
     }
 
     private static IEnumerable<string> CommentsOn(Page page, PdfDocument pdf) =>

@@ -32,14 +32,14 @@ internal sealed class CmsSignature(SignedCms cms, byte[] encoded)
         {
             var withoutContent = new SignedCms();
             withoutContent.Decode(encoded);
-            var overFile = new SignedCms(new ContentInfo(signedBytes), detached: true);
-            overFile.Decode(encoded);
+            var withFileContent = new SignedCms(new ContentInfo(signedBytes), detached: true);
+            withFileContent.Decode(encoded);
             var isSupported =
                 withoutContent.ContentInfo.Content.Length == 0
-                && overFile.SignerInfos is [{ Certificate: not null, DigestAlgorithm.Value: { } oid }]
+                && withFileContent.SignerInfos is [{ Certificate: not null, DigestAlgorithm.Value: { } oid }]
                 && HashAlgorithmName.TryFromOid(oid, out var hash)
                 && StrongHashes.Contains(hash);
-            return isSupported ? new(overFile, encoded) : null;
+            return isSupported ? new(withFileContent, encoded) : null;
         }
         catch (CryptographicException)
         {

@@ -22,7 +22,7 @@ internal static class DrawingBudget
     private const int MaxMarksOnPage = 200_000;
     private const int MaxMarksInFile = 4_000_000;
     private const int MaxBytesOfPage = 2 * 1024 * 1024;
-    private const int DeepestForm = 16;
+    private const int MaxFormDepth = 16;
 
     /// <exception cref="InvalidDataException">The file draws too much.</exception>
     public static void Check(PdfDocument pdf)
@@ -92,7 +92,7 @@ internal static class DrawingBudget
 
         private void Count(IReadOnlyList<IGraphicsStateOperation> operations, int page, int depth)
         {
-            Require(depth <= DeepestForm);
+            Require(depth <= MaxFormDepth);
             foreach (var operation in operations)
             {
                 Require((marks += MarksOf(operation)) <= MaxMarksOnPage);

@@ -8,7 +8,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
 {
     /// <summary>A tool that writes a page's dictionary again may round its measures.</summary>
-    private const double Rounding = 0.001;
+    private const double RoundingTolerance = 0.001;
 
     // Signing tools write these entries. PdfUpdateCheck checks the form and the annotations; the others draw nothing.
     private static readonly string[] IgnoredInCatalog =
@@ -30,8 +30,8 @@ internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
     public bool AreSame(IToken? before, IToken? after)
     {
         var visited = new HashSet<(IndirectReference, IndirectReference)>();
-        var open = new Queue<(IToken? Before, IToken? After)>([(before, after)]);
-        while (open.TryDequeue(out var pair))
+        var pending = new Queue<(IToken? Before, IToken? After)>([(before, after)]);
+        while (pending.TryDequeue(out var pair))
         {
             if (
                 pair is (IndirectReferenceToken first, IndirectReferenceToken second)
@@ -41,7 +41,7 @@ internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
             if (PartsToCompare(original.Resolve(pair.Before), revised.Resolve(pair.After)) is not { } parts)
                 return false;
             foreach (var part in parts)
-                open.Enqueue(part);
+                pending.Enqueue(part);
         }
         provedSame.UnionWith(visited);
         return true;
@@ -65,7 +65,7 @@ internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
     private static bool AreSameValues(IToken? before, IToken? after) =>
         (before, after) switch
         {
-            (NumericToken old, NumericToken now) => Math.Abs(old.Double - now.Double) < Rounding,
+            (NumericToken old, NumericToken now) => Math.Abs(old.Double - now.Double) < RoundingTolerance,
             (IDataToken<string> old, IDataToken<string> now) => old.Data == now.Data
                 && (old is NameToken) == (now is NameToken),
             (BooleanToken old, BooleanToken now) => old.Data == now.Data,

@@ -7,13 +7,13 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 internal static class PdfObjects
 {
     /// <summary>No real tree of pages or fields is deeper. A deeper one may contain a cycle.</summary>
-    private const int DeepestTree = 32;
+    private const int MaxTreeDepth = 32;
 
     public static DictionaryToken Catalog(this PdfDocument pdf) => pdf.Structure.Catalog.CatalogDictionary;
 
     /// <summary>The dictionaries of the pages, in their order. This does not parse what they draw.</summary>
     public static IEnumerable<IToken> PageDictionaries(this PdfDocument pdf) =>
-        Leaves(pdf.ItemsAt(pdf.Entry(pdf.Catalog(), "Pages"), "Kids"), node => pdf.ItemsAt(node, "Kids"), DeepestTree);
+        Leaves(pdf.ItemsAt(pdf.Entry(pdf.Catalog(), "Pages"), "Kids"), node => pdf.ItemsAt(node, "Kids"), MaxTreeDepth);
 
     /// <summary>
     /// The fields of the form. An entry of /Kids without a name is only the widget (picture) of its field.
@@ -22,7 +22,7 @@ internal static class PdfObjects
         Leaves(
             pdf.ItemsAt(pdf.Entry(pdf.Catalog(), "AcroForm"), "Fields"),
             field => [.. pdf.ItemsAt(field, "Kids").Where(kid => pdf.Entry(kid, "T") is not null)],
-            DeepestTree
+            MaxTreeDepth
         );
 
     public static IToken? Resolve(this PdfDocument pdf, IToken? token) =>

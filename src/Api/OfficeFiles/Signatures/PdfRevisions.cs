@@ -20,7 +20,7 @@ internal static partial class PdfRevisions
     {
         using var original = PdfDocument.Open(originalFile);
         var room = new RoomForSignatures(original, signatureBlocks);
-        return UnlessUnreadable(() =>
+        return CheckOrUnreadable(() =>
             CheckUpdates(file, originalFile.Length, revisions, room) ?? CheckUnsignedEnd(file, revisions[^1].Range.End)
         );
     }
@@ -30,7 +30,7 @@ internal static partial class PdfRevisions
     /// too. <see cref="PdfWords"/> reports which words they cover.
     /// </summary>
     public static SignatureFault? CheckAfterFirstSignature(byte[] file, List<SignedRevision> revisions) =>
-        UnlessUnreadable(() =>
+        CheckOrUnreadable(() =>
         {
             var first = revisions[0].Range;
             using var signed = Open(file, first.End);
@@ -53,7 +53,7 @@ internal static partial class PdfRevisions
         {
             using var before = Open(file, start);
             using var after = Open(file, revision.Range.End);
-            if (new PdfUpdateCheck(before, after).AddsOnly(revision, room) is { } fault)
+            if (new PdfUpdateCheck(before, after).CheckAddsOnlySignature(revision, room) is { } fault)
                 return fault;
             start = revision.Range.End;
         }
@@ -72,12 +72,12 @@ internal static partial class PdfRevisions
         using var signed = Open(file, signedLength);
         using var whole = Open(file, file.Length);
         var isAllowed =
-            new PdfUpdateCheck(signed, whole).AddsOnlyValidationData() && IsAllListed(end, signedLength, whole);
+            new PdfUpdateCheck(signed, whole).AddsOnlyValidationData() && AreAllObjectsListed(end, signedLength, whole);
         return isAllowed ? null : SignatureFault.AddedAfterSigning;
     }
 
     /// <summary>Our parser skips an object that the table of objects does not list, but a reader that repairs files would show it.</summary>
-    private static bool IsAllListed(string end, int signedLength, PdfDocument whole)
+    private static bool AreAllObjectsListed(string end, int signedLength, PdfDocument whole)
     {
         var lastPlaces = new Dictionary<long, int>();
         foreach (Match head in ObjectHead().Matches(end))
@@ -93,9 +93,9 @@ internal static partial class PdfRevisions
             location.Type == XrefEntryType.File && place - location.Value1 is >= 0 and <= 2;
     }
 
-    private static PdfDocument Open(byte[] file, int length) => UploadedPdf.Open(file[..length], repairs: false);
+    private static PdfDocument Open(byte[] file, int length) => UploadedPdf.Open(file[..length], allowsRepair: false);
 
-    private static SignatureFault? UnlessUnreadable(Func<SignatureFault?> check)
+    private static SignatureFault? CheckOrUnreadable(Func<SignatureFault?> check)
     {
         try
         {

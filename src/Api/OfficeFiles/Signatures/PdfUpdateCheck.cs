@@ -18,10 +18,10 @@ internal sealed class PdfUpdateCheck(PdfDocument before, PdfDocument after)
 
     /// <summary>The update may add the field of this one signature, with its picture.</summary>
     /// <param name="room">null: the signature may have any pictures</param>
-    public SignatureFault? AddsOnly(SignedRevision revision, RoomForSignatures? room)
+    public SignatureFault? CheckAddsOnlySignature(SignedRevision revision, RoomForSignatures? room)
     {
         if (
-            Additions() is not ([var field], var annotations)
+            FindAdditions() is not ([var field], var annotations)
             || RangeOf(field, after) != revision.Range
             || !annotations.All(annotation => IsPictureOf(revision.Range, annotation.Token))
         )
@@ -39,13 +39,13 @@ internal sealed class PdfUpdateCheck(PdfDocument before, PdfDocument after)
     }
 
     public bool AddsOnlyValidationData() =>
-        Additions() is ([], [])
+        FindAdditions() is ([], [])
         && !comparison.AreSame(before.Entry(before.Catalog(), "DSS"), after.Entry(after.Catalog(), "DSS"));
 
     /// <summary>
     /// Returns the fields and annotations that the update adds. Null if it changes or removes something.
     /// </summary>
-    private (List<IToken> Fields, List<Annotation> Annotations)? Additions()
+    private (List<IToken> Fields, List<Annotation> Annotations)? FindAdditions()
     {
         if (after.IsEncrypted || HasActiveForm(after) || !comparison.HasSameContent())
             return null;

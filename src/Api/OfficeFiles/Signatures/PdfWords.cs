@@ -13,22 +13,22 @@ public sealed record PdfWord(string Text, bool IsCovered = false);
 internal static partial class PdfWords
 {
     /// <summary>A wider gap between two letters separates two words. It is a share of the font's size.</summary>
-    private const double WidestGap = 0.2;
+    private const double MaxGapInFontSizes = 0.2;
 
     /// <summary>Leaves out page numbers.</summary>
     public static ExtractedWords Read(byte[] file)
     {
         try
         {
-            using (var measured = UploadedPdf.Open(file, repairs: true))
+            using (var measured = UploadedPdf.Open(file, allowsRepair: true))
                 DrawingBudget.Check(measured);
-            using var pdf = UploadedPdf.Open(file, repairs: true);
+            using var pdf = UploadedPdf.Open(file, allowsRepair: true);
             var words = new List<PdfWord>();
             foreach (var page in pdf.GetPages())
             {
-                if (PdfMarks.AreOn(page, pdf))
+                if (PdfMarks.HasMark(page, pdf))
                     return new([], IsMarkedSecret: true);
-                words.AddRange(OnPage(page, PicturesOn(page, pdf)));
+                words.AddRange(WordsOn(page, PicturesOn(page, pdf)));
             }
             return new(words);
         }
@@ -40,7 +40,7 @@ internal static partial class PdfWords
         }
     }
 
-    private static IEnumerable<PdfWord> OnPage(Page page, List<RectangleF> pictures)
+    private static IEnumerable<PdfWord> WordsOn(Page page, List<RectangleF> pictures)
     {
         var pageNumber = PageNumberOn(page);
         var word = new List<Letter>();
@@ -78,7 +78,7 @@ internal static partial class PdfWords
             .. from annotation in pdf.ItemsAt(page.Dictionary, "Annots")
             where pdf.NameAt(annotation, "Subtype") is not ("Link" or "Popup")
             let corners = pdf.NumbersAt(annotation, "Rect")
-            select RoomForSignatures.Between(corners[0], corners[1], corners[2], corners[3]),
+            select RoomForSignatures.RectangleBetween(corners[0], corners[1], corners[2], corners[3]),
         ];
 
     private static PdfWord WordOf(List<Letter> letters, List<RectangleF> pictures)
@@ -96,7 +96,7 @@ internal static partial class PdfWords
         if (CharUnicodeInfo.GetUnicodeCategory(next.Value[0]) == UnicodeCategory.NonSpacingMark)
             return false;
         var isOnOtherLine = Math.Abs(next.StartBaseLine.Y - previous.StartBaseLine.Y) > next.PointSize / 2;
-        return isOnOtherLine || next.StartBaseLine.X - previous.EndBaseLine.X > next.PointSize * WidestGap;
+        return isOnOtherLine || next.StartBaseLine.X - previous.EndBaseLine.X > next.PointSize * MaxGapInFontSizes;
     }
 
     internal static bool IsSpace(Letter letter) => string.IsNullOrWhiteSpace(letter.Value);

@@ -93,8 +93,8 @@ public sealed class RevocationList
     {
         var isCurrent = crl.NextUpdate is { } next && now <= ToUtc(next);
         // an authority takes expired certificates off its list
-        var isInTime = crl.ThisUpdate <= certificate.NotAfter.ToUniversalTime();
-        return isCurrent && isInTime && !IsDelta && IsInScope(certificate);
+        var isIssuedBeforeExpiry = crl.ThisUpdate <= certificate.NotAfter.ToUniversalTime();
+        return isCurrent && isIssuedBeforeExpiry && !IsDelta && IsInScope(certificate);
     }
 
     /// <summary>An authority may split its list into parts. A certificate then names its part.</summary>

@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 internal sealed class RoomForSignatures
 {
     /// <summary>An eighth of an A4 page, in square points.</summary>
-    private const float LargestPicture = 595 * 842 / 8f;
+    private const float MaxPictureArea = 595 * 842 / 8f;
 
     private readonly List<Glyph> protectedText;
 
@@ -19,7 +19,7 @@ internal sealed class RoomForSignatures
             from letter in page.Letters
             from character in WithoutSpaces(letter.Value)
             let box = letter.BoundingBox
-            select new Glyph(character, page.Number, Between(box.Left, box.Bottom, box.Right, box.Top)),
+            select new Glyph(character, page.Number, RectangleBetween(box.Left, box.Bottom, box.Right, box.Top)),
         ];
         foreach (var block in signatureBlocks.Select(WithoutSpaces))
         {
@@ -35,12 +35,12 @@ internal sealed class RoomForSignatures
     {
         if (corners is not [var x1, var y1, var x2, var y2])
             return false;
-        var picture = Between(x1, y1, x2, y2);
-        return picture.Width * picture.Height <= LargestPicture
+        var picture = RectangleBetween(x1, y1, x2, y2);
+        return picture.Width * picture.Height <= MaxPictureArea
             && !protectedText.Any(glyph => glyph.Page == page && glyph.Box.IntersectsWith(picture));
     }
 
-    internal static RectangleF Between(double x1, double y1, double x2, double y2) =>
+    internal static RectangleF RectangleBetween(double x1, double y1, double x2, double y2) =>
         new((float)Math.Min(x1, x2), (float)Math.Min(y1, y2), (float)Math.Abs(x2 - x1), (float)Math.Abs(y2 - y1));
 
     private static string WithoutSpaces(string text) =>

@@ -15,12 +15,12 @@ internal static class SignedPdf
         DateTimeOffset now
     )
     {
-        var (fault, revisions) = ReadIntact(file);
+        var (fault, revisions) = ReadAndCheckIntegrity(file);
         if (fault is not null)
             return new(fault, []);
         if (!file.AsSpan().StartsWith(original))
             return new(SignatureFault.OtherFile, []);
-        return Judge(revisions, authorities, now, () =>
+        return Validate(revisions, authorities, now, () =>
             PdfRevisions.CheckAfterOriginal(file, original, revisions, signatureBlocks)
         );
     }
@@ -28,13 +28,13 @@ internal static class SignedPdf
     /// <summary>Checks a file that another system has made. What its first signer signed must not have changed since.</summary>
     public static SignatureVerdict CheckForeign(byte[] file, TrustedAuthorities authorities, DateTimeOffset now)
     {
-        var (fault, revisions) = ReadIntact(file);
+        var (fault, revisions) = ReadAndCheckIntegrity(file);
         return fault is null
-            ? Judge(revisions, authorities, now, () => PdfRevisions.CheckAfterFirstSignature(file, revisions))
+            ? Validate(revisions, authorities, now, () => PdfRevisions.CheckAfterFirstSignature(file, revisions))
             : new(fault, []);
     }
 
-    private static (SignatureFault? Fault, List<SignedRevision> Revisions) ReadIntact(byte[] file)
+    private static (SignatureFault? Fault, List<SignedRevision> Revisions) ReadAndCheckIntegrity(byte[] file)
     {
         var ranges = SignedRange.Read(file);
         if (ranges.Count > MaxSignatures)
@@ -50,7 +50,7 @@ internal static class SignedPdf
     }
 
     /// <param name="checkContent">comes last, so that the PDF parser reads only files that a trusted person has signed</param>
-    private static SignatureVerdict Judge(
+    private static SignatureVerdict Validate(
         List<SignedRevision> revisions,
         TrustedAuthorities authorities,
         DateTimeOffset now,
@@ -70,7 +70,7 @@ internal static class SignedPdf
 
             // a time stamp of the whole document also proves the signatures before it
             var stampedAt = signature.StampedAt(authorities) ?? documentTimes.Skip(index).Min();
-            var (fault, holder) = authorities.Judge(signature, stampedAt, now);
+            var (fault, holder) = authorities.ValidateSigner(signature, stampedAt, now);
             if (fault is not null)
                 return new(fault, [holder]);
             holders.Add(holder);

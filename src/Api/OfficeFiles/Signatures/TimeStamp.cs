@@ -23,7 +23,7 @@ internal sealed class TimeStamp(Rfc3161TimestampToken token, byte[] stamped)
             var time = token.TokenInfo.Timestamp;
             var isVerified =
                 token.VerifySignatureForData(stamped, out var service, authorities.Certificates)
-                && authorities.TrustsClock(service, token.AsSignedCms().Certificates, time);
+                && authorities.TrustsTimeStampService(service, token.AsSignedCms().Certificates, time);
             return isVerified ? time : null;
         }
         catch (CryptographicException)

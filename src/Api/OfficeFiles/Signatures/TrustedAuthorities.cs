@@ -20,7 +20,7 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
     /// the upload.
     /// </summary>
     /// <param name="stampedAt">null: no time stamp verifies. The time within a signature is only the signer's claim</param>
-    internal (SignatureFault? Fault, CertificateHolder Holder) Judge(
+    internal (SignatureFault? Fault, CertificateHolder Holder) ValidateSigner(
         CmsSignature signature,
         DateTimeOffset? stampedAt,
         DateTimeOffset now
@@ -31,11 +31,11 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
 
         // A time stamp service's clock may be fast or slow. That alone must not cause a file to be refused.
         var signedAt = stampedAt < now ? stampedAt.Value : now;
-        var chain = ChainOf(certificate, signature.Enclosed, signedAt);
+        var chain = BuildChain(certificate, signature.Enclosed, signedAt);
         if (chain.Fault == SignatureFault.Expired && signedAt != now)
         {
             signedAt = now;
-            chain = ChainOf(certificate, signature.Enclosed, now);
+            chain = BuildChain(certificate, signature.Enclosed, now);
         }
         if (chain.Fault is not null)
             return (chain.Fault, holder);
@@ -45,7 +45,7 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         holder = holder with
         {
             RevokedAt = chain.Links.Min(RevokedAt),
-            RevocationChecked = chain.Links is [var own, ..] && own.Lists.Any(list => list.Covers(certificate, now)),
+            RevocationChecked = chain.Links is [var signerLink, ..] && signerLink.Lists.Any(list => list.Covers(certificate, now)),
         };
         return (holder.RevokedAt <= signedAt ? SignatureFault.Revoked : null, holder);
     }
@@ -54,10 +54,10 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
     /// A revoked service is not trusted even for earlier times, because a thief with its key could put any time in a
     /// stamp.
     /// </summary>
-    internal bool TrustsClock(X509Certificate2 service, X509Certificate2Collection enclosed, DateTimeOffset time) =>
-        ChainOf(service, enclosed, time) is { Fault: null } chain && chain.Links.All(link => RevokedAt(link) is null);
+    internal bool TrustsTimeStampService(X509Certificate2 service, X509Certificate2Collection enclosed, DateTimeOffset time) =>
+        BuildChain(service, enclosed, time) is { Fault: null } chain && chain.Links.All(link => RevokedAt(link) is null);
 
-    private Chain ChainOf(X509Certificate2 certificate, X509Certificate2Collection enclosed, DateTimeOffset time)
+    private Chain BuildChain(X509Certificate2 certificate, X509Certificate2Collection enclosed, DateTimeOffset time)
     {
         using var chain = new X509Chain();
         chain.ChainPolicy = new()

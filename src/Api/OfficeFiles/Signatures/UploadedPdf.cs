@@ -10,27 +10,27 @@ internal static class UploadedPdf
 {
     private const int MaxUnpackedBytes = 32 * 1024 * 1024;
 
-    /// <param name="repairs">the parser may guess what a damaged file means</param>
+    /// <param name="allowsRepair">the parser may guess what a damaged file means</param>
     /// <param name="maxInAll">the limit for all unpacked streams together; a caller that keeps only one page at a time
     /// may raise it</param>
-    public static PdfDocument Open(byte[] file, bool repairs, long maxInAll = MaxUnpackedBytes) =>
+    public static PdfDocument Open(byte[] file, bool allowsRepair, long maxInAll = MaxUnpackedBytes) =>
         PdfDocument.Open(
             file,
             new ParsingOptions
             {
-                UseLenientParsing = repairs,
+                UseLenientParsing = allowsRepair,
                 SkipMissingFonts = true,
                 FilterProvider = new LimitedFilters(maxInAll),
             }
         );
 
-    private sealed class LimitedFilters(long maxInAll) : IFilterProvider, IFilter
+    private sealed class LimitedFilters(long maxTotalBytes) : IFilterProvider, IFilter
     {
-        private const int ZlibHead = 2;
+        private const int ZlibHeaderLength = 2;
 
         private readonly IFilterProvider filters = DefaultFilterProvider.Instance;
         private readonly FlateFilter flate = new();
-        private long unpacked;
+        private long unpackedBytes;
 
         public bool IsSupported => true;
 
@@ -48,7 +48,7 @@ internal static class UploadedPdf
             int filterIndex
         )
         {
-            Count(input[Math.Min(ZlibHead, input.Length)..].ToArray());
+            Count(input[Math.Min(ZlibHeaderLength, input.Length)..].ToArray());
             return flate.Decode(input, streamDictionary, filterProvider, filterIndex);
         }
 
@@ -56,11 +56,11 @@ internal static class UploadedPdf
         {
             using var stream = new DeflateStream(new MemoryStream(packed), CompressionMode.Decompress);
             var buffer = new byte[16 * 1024];
-            var limit = Math.Min(maxInAll, unpacked + MaxUnpackedBytes);
+            var limit = Math.Min(maxTotalBytes, unpackedBytes + MaxUnpackedBytes);
             for (var read = stream.Read(buffer); read > 0; read = stream.Read(buffer))
             {
-                unpacked += read;
-                if (unpacked > limit)
+                unpackedBytes += read;
+                if (unpackedBytes > limit)
                     throw new InvalidDataException("The file is too large when uncompressed.");
             }
         }

@@ -10,24 +10,24 @@ namespace Procedures.Api.OfficeFiles.Texts;
 internal sealed class PdfStrikes(Page page)
 {
     /// <summary>In points. A thicker shape is a background.</summary>
-    private const double Thickest = 2;
+    private const double MaxThickness = 2;
 
     /// <summary>Heights above the baseline, as shares of the letter's size. An underline is lower.</summary>
-    private const double Lowest = 0.15,
-        Highest = 0.55;
+    private const double MinHeight = 0.15,
+        MaxHeight = 0.55;
 
-    private readonly ILookup<int, Strike> byHeight = Drawn(page)
-        .Concat(Annotated(page))
+    private readonly ILookup<int, Strike> byHeight = DrawnStrikes(page)
+        .Concat(AnnotatedStrikes(page))
         .ToLookup(strike => (int)strike.Y);
 
     private sealed record Strike(double Left, double Right, double Y);
 
-    public bool Cross(Letter letter)
+    public bool IsStruckOut(Letter letter)
     {
         var middle = (letter.StartBaseLine.X + letter.EndBaseLine.X) / 2;
         var size = Math.Min(letter.PointSize, page.Height);
-        var bottom = letter.StartBaseLine.Y + Lowest * size;
-        var top = letter.StartBaseLine.Y + Highest * size;
+        var bottom = letter.StartBaseLine.Y + MinHeight * size;
+        var top = letter.StartBaseLine.Y + MaxHeight * size;
         for (var y = (long)bottom; byHeight.Count > 0 && y <= (int)top; y++)
             if (byHeight[(int)y].Any(Crosses))
                 return true;
@@ -37,15 +37,15 @@ internal sealed class PdfStrikes(Page page)
             strike.Y >= bottom && strike.Y <= top && strike.Left <= middle && middle <= strike.Right;
     }
 
-    private static IEnumerable<Strike> Drawn(Page page) =>
+    private static IEnumerable<Strike> DrawnStrikes(Page page) =>
         page
             .Paths.Where(path => path.IsStroked || path.IsFilled)
             .SelectMany(path => path)
             .Select(part => part.GetBoundingRectangle())
-            .Where(box => box is { Height: <= Thickest, Width: > Thickest })
+            .Where(box => box is { Height: <= MaxThickness, Width: > MaxThickness })
             .Select(box => new Strike(box!.Value.Left, box.Value.Right, box.Value.Centroid.Y));
 
-    private static IEnumerable<Strike> Annotated(Page page) =>
+    private static IEnumerable<Strike> AnnotatedStrikes(Page page) =>
         from annotation in page.GetAnnotations()
         where annotation.Type == AnnotationType.StrikeOut
         from line in annotation.QuadPoints

@@ -11,21 +11,21 @@ internal static class PdfText
     private const long MaxUnpackedBytes = 512L * 1024 * 1024;
 
     /// <summary>A digit that is smaller than this share of its line's font size is a footnote mark.</summary>
-    private const double SmallestLetter = 0.75;
+    private const double FootnoteSizeRatio = 0.75;
 
     /// <summary>
     /// A line begins a paragraph if the spacing above it is more than this multiple of the usual line spacing.
     /// </summary>
-    private const double ParagraphStep = 1.2;
+    private const double ParagraphSpacingRatio = 1.2;
 
     private sealed record Line(double Baseline, List<Letter> Letters);
 
     /// <summary>For a damaged file, the parser throws exceptions of many types.</summary>
     public static IEnumerable<TextPage> Read(byte[] file)
     {
-        using var pdf = UploadedPdf.Open(file, repairs: true, MaxUnpackedBytes);
+        using var pdf = UploadedPdf.Open(file, allowsRepair: true, MaxUnpackedBytes);
         foreach (var page in DrawingBudget.CheckedPages(pdf))
-            yield return PdfMarks.AreOn(page, pdf)
+            yield return PdfMarks.HasMark(page, pdf)
                 ? throw new TextFaultException(TextFault.MarkedSecret)
                 : new TextPage(page.Number, pdf.NumberOfPages, TextLinesOf(LinesOn(page)));
     }
@@ -58,7 +58,7 @@ internal static class PdfText
     {
         var pieces = new List<Line>();
         var strikes = new PdfStrikes(page);
-        foreach (var letter in page.Letters.Where(letter => letter.Value.Length > 0 && !strikes.Cross(letter)))
+        foreach (var letter in page.Letters.Where(letter => letter.Value.Length > 0 && !strikes.IsStruckOut(letter)))
             if (pieces is [.., var last] && IsOn(last, letter))
                 last.Letters.Add(letter);
             else
@@ -71,11 +71,11 @@ internal static class PdfText
 
     private static TextLine[] TextLinesOf(List<Line> lines)
     {
-        double[] steps = [.. lines.Zip(lines.Skip(1), (upper, lower) => upper.Baseline - lower.Baseline)];
-        var usualStep = steps.Order().ElementAtOrDefault(steps.Length / 4);
-        return [.. lines.Select((line, index) => new TextLine(TextOf(line), IsSetOff(index)))];
+        double[] spacings = [.. lines.Zip(lines.Skip(1), (upper, lower) => upper.Baseline - lower.Baseline)];
+        var usualSpacing = spacings.Order().ElementAtOrDefault(spacings.Length / 4);
+        return [.. lines.Select((line, index) => new TextLine(TextOf(line), BeginsNewParagraph(index)))];
 
-        bool IsSetOff(int index) => index > 0 && steps[index - 1] > ParagraphStep * usualStep;
+        bool BeginsNewParagraph(int index) => index > 0 && spacings[index - 1] > ParagraphSpacingRatio * usualSpacing;
     }
 
     private static string TextOf(Line line)
@@ -85,7 +85,7 @@ internal static class PdfText
         Letter? previous = null;
         foreach (var letter in line.Letters)
         {
-            if (letter.PointSize < SmallestLetter * size && char.IsAsciiDigit(letter.Value[0]))
+            if (letter.PointSize < FootnoteSizeRatio * size && char.IsAsciiDigit(letter.Value[0]))
                 continue;
             if (previous is not null && PdfWords.AreApart(previous, letter))
                 text.Append(' ');

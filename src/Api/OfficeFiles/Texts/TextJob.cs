@@ -32,18 +32,18 @@ public sealed record TextJob(byte[] File, bool IsPdf) : ParserJob<DocumentText>
     private const int MaxLetters = 5_000_000;
 
     /// <summary>A page with fewer letters holds a picture, and at most a stamp or a page number.</summary>
-    private const int LeastLettersOnPage = 200;
+    private const int MinLettersOnPage = 200;
     private const int PagesToTry = 10;
 
     internal override DocumentText Run()
     {
         try
         {
-            return new(Fault: null, Checked(IsPdf ? PdfText.Read(File) : WordText.Read(File)));
+            return new(Fault: null, ReadAndCheck(IsPdf ? PdfText.Read(File) : WordText.Read(File)));
         }
-        catch (TextFaultException unfit)
+        catch (TextFaultException exception)
         {
-            return new(unfit.Fault, []);
+            return new(exception.Fault, []);
         }
         catch (PdfDocumentEncryptedException)
         {
@@ -51,7 +51,7 @@ public sealed record TextJob(byte[] File, bool IsPdf) : ParserJob<DocumentText>
         }
     }
 
-    private static List<TextPage> Checked(IEnumerable<TextPage> read)
+    private static List<TextPage> ReadAndCheck(IEnumerable<TextPage> read)
     {
         var pages = new List<TextPage>();
         var letters = 0;
@@ -62,7 +62,7 @@ public sealed record TextJob(byte[] File, bool IsPdf) : ParserJob<DocumentText>
             if ((page.Total ?? pages.Count) > TextPage.MaxPages || letters > MaxLetters)
                 throw new TextFaultException(TextFault.TooLong);
         }
-        var hasText = pages.Take(PagesToTry).Any(page => LettersOn(page) >= LeastLettersOnPage);
+        var hasText = pages.Take(PagesToTry).Any(page => LettersOn(page) >= MinLettersOnPage);
         return hasText ? pages : throw new TextFaultException(TextFault.NoText);
     }
 

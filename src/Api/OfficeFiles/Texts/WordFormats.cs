@@ -10,8 +10,8 @@ internal sealed class WordFormats
     private const int MaxDepth = 20;
 
     private readonly Dictionary<string, Style> styles = [];
-    private readonly string? usualStyle;
-    private readonly RunPropertiesBaseStyle? usualFormat;
+    private readonly string? defaultStyle;
+    private readonly RunPropertiesBaseStyle? defaultFormat;
 
     public WordFormats(Styles? definitions)
     {
@@ -19,9 +19,9 @@ internal sealed class WordFormats
         {
             styles[style.StyleId?.Value ?? ""] = style;
             if (style.Default?.Value == true && style.Type?.InnerText == "paragraph")
-                usualStyle = style.StyleId?.Value;
+                defaultStyle = style.StyleId?.Value;
         }
-        usualFormat = definitions?.DocDefaults?.RunPropertiesDefault?.RunPropertiesBaseStyle;
+        defaultFormat = definitions?.DocDefaults?.RunPropertiesDefault?.RunPropertiesBaseStyle;
     }
 
     /// <summary>A style, and then those on which it is based.</summary>
@@ -35,15 +35,15 @@ internal sealed class WordFormats
     }
 
     public IEnumerable<Style> StylesOf(Paragraph? paragraph) =>
-        Chain(paragraph?.ParagraphProperties?.ParagraphStyleId?.Val?.Value ?? usualStyle);
+        Chain(paragraph?.ParagraphProperties?.ParagraphStyleId?.Val?.Value ?? defaultStyle);
 
     /// <summary>Whether it is a line of the table of contents, which repeats the numbers of the clauses.</summary>
-    public bool IsOfContents(Paragraph paragraph) =>
+    public bool IsInTableOfContents(Paragraph paragraph) =>
         StylesOf(paragraph).FirstOrDefault()?.StyleName?.Val?.Value is { } name
         && name.StartsWith("toc ", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether a run is neither hidden nor struck out.</summary>
-    public bool Counts(Run run) => !IsOn<Vanish>(run) && !IsOn<Strike>(run) && !IsOn<DoubleStrike>(run);
+    public bool IsVisible(Run run) => !IsOn<Vanish>(run) && !IsOn<Strike>(run) && !IsOn<DoubleStrike>(run);
 
     public string FontOf(Run run) =>
         Formats<RunFonts>(run)
@@ -62,7 +62,7 @@ internal sealed class WordFormats
         var inherited = Chain(run.RunProperties?.RunStyle?.Val?.Value)
             .Concat(StylesOf(run.Ancestors<Paragraph>().FirstOrDefault()))
             .Select(style => style.StyleRunProperties);
-        OpenXmlElement?[] sources = [run.RunProperties, .. inherited, usualFormat];
+        OpenXmlElement?[] sources = [run.RunProperties, .. inherited, defaultFormat];
         return sources.Select(source => source?.GetFirstChild<TFormat>()).OfType<TFormat>();
     }
 }

@@ -36,24 +36,24 @@ internal sealed partial class WordNumbering(Numbering? numbering, WordFormats fo
     }
 
     /// <summary>Counts a paragraph, and returns its text after its number, such as "4.3.".</summary>
-    public string Next(Paragraph paragraph, string text)
+    public string NumberParagraph(Paragraph paragraph, string text)
     {
         if (PlaceOf(paragraph) is not var (list, level) || list.LevelAt(level) is not { } definition)
             return text;
         var numbers = Count(list, level);
         if (definition.NumberingFormat?.Val?.InnerText == "bullet")
             return $"- {text}";
-        var hasOnlyFigures = definition.IsLegalNumberingStyle is { } legal && legal.Val?.Value != false;
-        var number = Placeholder().Replace(definition.LevelText?.Val?.Value ?? "", found => At(found.Value[1] - '1'));
+        var hasOnlyDigits = definition.IsLegalNumberingStyle is { } legal && legal.Val?.Value != false;
+        var number = Placeholder().Replace(definition.LevelText?.Val?.Value ?? "", found => NumberAtLevel(found.Value[1] - '1'));
         // without a full stop, "Điều 5" could be the beginning of a sentence
-        var needsStop =
+        var needsFullStop =
             number is [.., >= '0' and <= '9'] && text.TrimStart() is [var first, ..] && char.IsLetter(first);
-        return needsStop ? $"{number}. {text}" : $"{number} {text}";
+        return needsFullStop ? $"{number}. {text}" : $"{number} {text}";
 
-        string At(int shown) =>
-            Written(
+        string NumberAtLevel(int shown) =>
+            FormatNumber(
                 numbers[shown] ?? list.StartAt(shown),
-                hasOnlyFigures ? null : list.LevelAt(shown)?.NumberingFormat?.Val?.InnerText
+                hasOnlyDigits ? null : list.LevelAt(shown)?.NumberingFormat?.Val?.InnerText
             );
     }
 
@@ -114,11 +114,11 @@ internal sealed partial class WordNumbering(Numbering? numbering, WordFormats fo
         return lists[id] = instance is null || definition is null ? null : new(instance, definition);
     }
 
-    private static string Written(int number, string? format) =>
+    private static string FormatNumber(int number, string? format) =>
         format switch
         {
             "none" => "",
-            "lowerLetter" or "lowerRoman" => Written(number, $"upper{format["lower".Length..]}").ToLowerInvariant(),
+            "lowerLetter" or "lowerRoman" => FormatNumber(number, $"upper{format["lower".Length..]}").ToLowerInvariant(),
             "upperLetter" when number is > 0 and <= 3 * Letters => new(
                 (char)('A' + (number - 1) % Letters),
                 (number - 1) / Letters + 1

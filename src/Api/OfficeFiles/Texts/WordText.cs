@@ -53,15 +53,15 @@ internal sealed partial class WordText
         foreach (var paragraph in body.Descendants<Paragraph>().Where(IsInFinalText))
         {
             var runs = paragraph.Descendants<Run>().Where(run => ParagraphOf(run) == paragraph).ToArray();
-            text += string.Concat(runs.Where(run => IsInFinalText(run) && formats.Counts(run)).Select(TextOf));
+            text += string.Concat(runs.Where(run => IsInFinalText(run) && formats.IsVisible(run)).Select(TextOf));
             // a paragraph whose end is deleted continues in the next one, and has no number of its own
             var continues =
                 IsEndDeleted(paragraph) && (text.Length == 0 || paragraph.NextSibling<Paragraph>() is not null);
             if (!continues)
             {
-                var numbered = numbering.Next(paragraph, text);
+                var numbered = numbering.NumberParagraph(paragraph, text);
                 var isRemoved = string.IsNullOrWhiteSpace(text) && runs.Any(run => run.InnerText.Trim().Length > 0);
-                if (!isRemoved && !formats.IsOfContents(paragraph))
+                if (!isRemoved && !formats.IsInTableOfContents(paragraph))
                     lines.AddRange(numbered.Replace('\t', ' ').Split('\n').Select(ParagraphLine));
                 text = "";
             }

@@ -54,7 +54,7 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
     private static void Keep(W.Paragraph paragraph) => paragraph.ParagraphProperties!.KeepNext = new();
 
     /// <summary>Returns the complete element with all its rows, for use inside a cell.</summary>
-    public OpenXmlElement Whole()
+    public OpenXmlElement ToCompleteElement()
     {
         if (Rows is not null)
             Element.Append(Rows);

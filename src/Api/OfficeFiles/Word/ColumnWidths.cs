@@ -10,18 +10,18 @@ internal sealed class ColumnWidths(int maxColumns)
 
     private readonly int[] wordWidths = new int[maxColumns],
         lineWidths = new int[maxColumns];
-    private int count;
+    private int columnCount;
 
     /// <summary>Measures the text of a cell. A cell that spans several columns does not affect their widths.</summary>
-    public void Measure(int column, int columnSpan, string words)
+    public void Measure(int column, int columnSpan, string text)
     {
-        count = Math.Max(count, column + columnSpan);
+        columnCount = Math.Max(columnCount, column + columnSpan);
         if (columnSpan > 1)
             return;
         int longest = 0,
             currentWord = 0,
             total = 0;
-        foreach (var letter in words)
+        foreach (var letter in text)
         {
             var letterWidth = WidthOf(letter);
             total += letterWidth;
@@ -37,9 +37,9 @@ internal sealed class ColumnWidths(int maxColumns)
     /// </summary>
     public int[] FitTo(int total, int padding)
     {
-        var minimum = wordWidths.Take(count).Select(width => width + 2 * padding + 40).ToArray();
+        var minimum = wordWidths.Take(columnCount).Select(width => width + 2 * padding + 40).ToArray();
         var preferred = lineWidths
-            .Take(count)
+            .Take(columnCount)
             .Zip(minimum, (width, needed) => Math.Max(width + 2 * padding + 40, needed))
             .ToArray();
         var needed = minimum.Sum();
@@ -48,8 +48,8 @@ internal sealed class ColumnWidths(int maxColumns)
             preferredTotal <= total ? Distribute(preferred, preferred, total - preferredTotal)
             : needed < total
                 ? Distribute(minimum, [.. preferred.Zip(minimum, (wanted, need) => wanted - need)], total - needed)
-            : Distribute(new int[count], minimum, total);
-        if (count > 0)
+            : Distribute(new int[columnCount], minimum, total);
+        if (columnCount > 0)
             widths[^1] += total - widths.Sum();
         return widths;
     }

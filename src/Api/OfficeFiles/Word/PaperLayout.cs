@@ -26,7 +26,7 @@ internal static class PaperLayout
     public const int LetterheadLeftWidth = 4252;
 
     /// <summary>The exact line height, the first-line indent (10 mm) and the space between paragraphs.</summary>
-    public const int Line = 360,
+    public const int LineHeight = 360,
         Indent = 567,
         ParagraphSpacing = 120;
 
@@ -36,20 +36,20 @@ internal static class PaperLayout
         SmallFontSize = 24;
 
     /// <summary>Room for a signature: five lines, the last of which is the paragraph's own.</summary>
-    public const int SignatureHeight = 4 * Line;
+    public const int SignatureHeight = 4 * LineHeight;
 
     /// <summary>The horizontal and the vertical padding of a cell.</summary>
     public const int Padding = 85,
         VerticalPadding = 28;
 
     /// <summary>The distances from the page's edge to the QR code on the first page, and to the page number on the others.</summary>
-    public const int Edge = 283,
-        NumberAt = 567;
+    public const int EdgeOffset = 283,
+        PageNumberOffset = 567;
 
     /// <summary>The footer's font size, line height and distance from the page's edge.</summary>
     public const int FooterFontSize = 20,
-        FooterLine = 240,
-        FooterAt = 800;
+        FooterLineHeight = 240,
+        FooterOffset = 800;
 
     /// <summary>The width of the QR code: 12.5 mm in English Metric Units (EMU).</summary>
     public const long QrCodeSize = 450_000;

@@ -8,9 +8,9 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <param name="lineWidth">the available line width</param>
 internal sealed class WordBlocks(WordLists lists, int lineWidth)
 {
-    private const int LongText = 1_000;
+    private const int LongTextLength = 1_000;
 
-    private static readonly string[] Blocks =
+    private static readonly string[] BlockElements =
     [
         "header",
         "h1",
@@ -38,19 +38,19 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         var format = new TextFormat { KeepsLines = parent is IElement around && around.ClassList.Contains("words") };
         foreach (var node in parent.ChildNodes)
         {
-            if (node is not IElement element || !Blocks.Contains(element.LocalName))
+            if (node is not IElement element || !BlockElements.Contains(element.LocalName))
             {
                 inlineText.Add(node, format);
                 continue;
             }
-            if (inlineText.InStyle(style) is { } before)
+            if (inlineText.ToParagraph(style) is { } before)
                 blocks.Add(new(before));
             inlineText = new();
             if (element.ClassList.Contains("ends"))
                 KeepEndWithNext(blocks);
             blocks.AddRange(Read(element, style));
         }
-        if (inlineText.InStyle(style) is { } last)
+        if (inlineText.ToParagraph(style) is { } last)
             blocks.Add(new(last));
         return blocks;
     }
@@ -110,14 +110,14 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
                 return [new(WordLine.Empty(WordStyles.Rule))];
             default:
                 var ownStyle = StyleOf(element, classes, style);
-                if (new WordLine().Add(element, default).InStyle(ownStyle) is not { } paragraph)
+                if (new WordLine().Add(element, default).ToParagraph(ownStyle) is not { } paragraph)
                     return [];
                 if (ownStyle == WordStyles.Body && IsHeading(element))
                     return [new Block(paragraph).KeptWithNext()];
                 if (ownStyle != WordStyles.About)
                     return [new(paragraph)];
                 var dashes = new WordLine().Add(element.Owner!.CreateTextNode("-----"), default);
-                return [new(paragraph), new(dashes.InStyle(WordStyles.Dashes)!)];
+                return [new(paragraph), new(dashes.ToParagraph(WordStyles.Dashes)!)];
         }
     }
 
@@ -147,7 +147,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
 
     private static IEnumerable<Block> Lines(IEnumerable<IElement> lines, Func<int, string> styleOf) =>
         lines
-            .Select((line, at) => new WordLine().Add(line, default).InStyle(styleOf(at)))
+            .Select((line, at) => new WordLine().Add(line, default).ToParagraph(styleOf(at)))
             .OfType<W.Paragraph>()
             .Select(line => new Block(line));
 
@@ -179,7 +179,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
                 .Children.Chunk(widths.Length)
                 .Select(row => new W.TableRow([
                     // Word cuts off a row that must stay whole and is taller than a page
-                    element.TextContent.Length < LongText
+                    element.TextContent.Length < LongTextLength
                         ? new W.TableRowProperties(new W.CantSplit())
                         : new W.TableRowProperties(),
                     .. widths.Select((width, at) => Cell(at < row.Length ? row[at] : null, width, style)),
@@ -207,7 +207,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
             cell.Append(
                 new WordBlocks(lists, width - 2 * PaperLayout.Padding)
                     .ConvertCellContent(content, style)
-                    .Select(block => block.Whole())
+                    .Select(block => block.ToCompleteElement())
             );
         if (cell.LastChild is not W.Paragraph)
             cell.Append(WordLine.Empty(style));

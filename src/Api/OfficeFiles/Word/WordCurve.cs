@@ -15,7 +15,7 @@ internal static class WordCurve
         Height = 220;
 
     /// <summary>English Metric Units (EMU) in a twentieth of a point.</summary>
-    private const long PictureUnits = 635;
+    private const long EmuPerTwip = 635;
 
     /// <summary>The ids of curves start high, because the pictures in the margins are numbered from 1.</summary>
     private const uint FirstId = 1_000;
@@ -55,13 +55,13 @@ internal static class WordCurve
 
     private static WP.Inline Shape(A.Path path, uint id)
     {
-        const long Across = Width * PictureUnits;
-        const long Down = Height * PictureUnits;
+        const long WidthInEmu = Width * EmuPerTwip;
+        const long HeightInEmu = Height * EmuPerTwip;
         const int OnePoint = 12_700;
         var shape = new WS.WordprocessingShape(
             new WS.NonVisualDrawingShapeProperties(),
             new WS.ShapeProperties(
-                new A.Transform2D(new A.Offset { X = 0, Y = 0 }, new A.Extents { Cx = Across, Cy = Down }),
+                new A.Transform2D(new A.Offset { X = 0, Y = 0 }, new A.Extents { Cx = WidthInEmu, Cy = HeightInEmu }),
                 new A.CustomGeometry(new A.PathList(path)),
                 new A.NoFill(),
                 new A.Outline(new A.SolidFill(new A.RgbColorModelHex { Val = "000000" })) { Width = OnePoint }
@@ -69,7 +69,7 @@ internal static class WordCurve
             new WS.TextBodyProperties()
         );
         return new WP.Inline(
-            new WP.Extent { Cx = Across, Cy = Down },
+            new WP.Extent { Cx = WidthInEmu, Cy = HeightInEmu },
             new WP.DocProperties { Id = id, Name = $"Curve {id}" },
             new A.Graphic(new A.GraphicData(shape) { Uri = shape.NamespaceUri })
         );

@@ -15,7 +15,7 @@ public readonly record struct WordPaper(string Html, byte[]? QrCode = null, bool
     public string? Footer { get; init; }
 
     /// <summary>Returns the papers of a page. Each is an article of the class <c>paper</c>. A <c>register</c> is landscape.</summary>
-    public static IReadOnlyList<WordPaper> On(string page) =>
+    public static IReadOnlyList<WordPaper> FindInPage(string page) =>
         [.. new HtmlParser().ParseDocument(page).QuerySelectorAll("article.paper").Select(Read)];
 
     private static WordPaper Read(AngleSharp.Dom.IElement paper)
@@ -42,7 +42,7 @@ public static class WordFile
         using var file = WordprocessingDocument.Create(to, WordprocessingDocumentType.Document);
         file.PackageProperties.Title = title;
         var document = file.AddMainDocumentPart();
-        document.AddNewPart<StyleDefinitionsPart>("styles").Styles = WordStyles.All();
+        document.AddNewPart<StyleDefinitionsPart>("styles").Styles = WordStyles.BuildAll();
         document.AddNewPart<DocumentSettingsPart>("settings").Settings = Settings();
         var margins = new WordMargins(document);
         var lists = new WordLists();

@@ -10,11 +10,11 @@ namespace Procedures.Api.OfficeFiles.Word;
 internal sealed class WordLine
 {
     /// <summary>The number of spaces that are left for a figure that is written by hand.</summary>
-    private const int Gap = 8;
+    private const int GapLength = 8;
     private const char NoBreakSpace = '\u00a0';
 
     private readonly List<OpenXmlElement> runs = [];
-    private readonly StringBuilder words = new();
+    private readonly StringBuilder pendingText = new();
     private TextFormat format,
         spaceFormat;
     private bool hasText,
@@ -31,7 +31,7 @@ internal sealed class WordLine
             if (element.LocalName == "br")
                 Break();
             else if (element.ClassList.Contains("gap"))
-                Add(new string(NoBreakSpace, Gap), within);
+                Add(new string(NoBreakSpace, GapLength), within);
             else if (element.ClassList.Contains("typed"))
                 AddInputField(element.TextContent.Trim());
             else
@@ -42,7 +42,7 @@ internal sealed class WordLine
     }
 
     /// <summary>The paragraph; null where a browser shows none.</summary>
-    public W.Paragraph? InStyle(string style)
+    public W.Paragraph? ToParagraph(string style)
     {
         EndRun();
         if (runs.Count == 0)
@@ -105,17 +105,17 @@ internal sealed class WordLine
             format = within;
         }
         Span<char> units = stackalloc char[2];
-        words.Append(units[..letter.EncodeToUtf16(units)]);
+        pendingText.Append(units[..letter.EncodeToUtf16(units)]);
     }
 
     private void EndRun()
     {
-        if (words.Length == 0)
+        if (pendingText.Length == 0)
             return;
         var run = new W.Run { RunProperties = format.Properties };
-        run.Append(new W.Text(words.ToString()) { Space = SpaceProcessingModeValues.Preserve });
+        run.Append(new W.Text(pendingText.ToString()) { Space = SpaceProcessingModeValues.Preserve });
         runs.Add(run);
-        words.Clear();
+        pendingText.Clear();
     }
 
     /// <summary>Adds an input field. Its prompt disappears when the user starts typing.</summary>

@@ -28,7 +28,7 @@ internal sealed class WordMargins(MainDocumentPart document)
             new W.HeaderReference
             {
                 Type = W.HeaderFooterValues.First,
-                Id = paper.QrCode is { } code ? AddCode(code) : emptyHeader,
+                Id = paper.QrCode is { } code ? AddQrCodeHeader(code) : emptyHeader,
             },
             .. FootersOf(paper),
             paper.IsLandscape
@@ -45,8 +45,8 @@ internal sealed class WordMargins(MainDocumentPart document)
                 Bottom = PaperLayout.Bottom,
                 Left = PaperLayout.Left,
                 Right = PaperLayout.Right,
-                Header = PaperLayout.Edge,
-                Footer = PaperLayout.Edge,
+                Header = PaperLayout.EdgeOffset,
+                Footer = PaperLayout.EdgeOffset,
                 Gutter = 0,
             },
             new W.PageNumberType { Start = 1 },
@@ -81,7 +81,7 @@ internal sealed class WordMargins(MainDocumentPart document)
     private static HeaderPart NewHeader(MainDocumentPart document) =>
         document.AddNewPart<HeaderPart>($"header{document.HeaderParts.Count() + 1}");
 
-    private string AddCode(byte[] code)
+    private string AddQrCodeHeader(byte[] code)
     {
         var part = NewHeader(document);
         var picture = part.AddImagePart(ImagePartType.Png, "code");

@@ -52,7 +52,7 @@ internal static class WordStyles
         public int Right { get; init; }
         public int Before { get; init; }
         public int After { get; init; }
-        public int Height { get; init; } = Line;
+        public int Height { get; init; } = LineHeight;
         public bool StaysWithNext { get; init; }
     }
 
@@ -132,8 +132,8 @@ internal static class WordStyles
             Alignment = Centre,
             Size = FooterFontSize,
             Bold = true,
-            Height = FooterLine,
-            After = FooterAt - Edge,
+            Height = FooterLineHeight,
+            After = FooterOffset - EdgeOffset,
         },
         new(Recipients, "Nơi nhận") { Alignment = W.JustificationValues.Left, Underlined = true },
         new(Recipient, "Dòng nơi nhận")
@@ -179,7 +179,7 @@ internal static class WordStyles
 
     public static ParagraphStyle StyleOf(string style) => Paragraphs.First(paragraph => paragraph.Id == style);
 
-    public static W.Styles All()
+    public static W.Styles BuildAll()
     {
         var styles = new W.Styles(
             new W.DocDefaults(
@@ -208,7 +208,7 @@ internal static class WordStyles
                 new W.StyleParagraphProperties(
                     new W.SpacingBetweenLines
                     {
-                        Before = $"{NumberAt - Edge}",
+                        Before = $"{PageNumberOffset - EdgeOffset}",
                         After = "0",
                         Line = "240",
                         LineRule = W.LineSpacingRuleValues.Auto,

@@ -13,7 +13,7 @@ internal sealed class WordTable
     private const int ColumnsForSmallFont = 7;
 
     /// <summary>A cell with so many letters may be taller than a page. Word would cut it off if its row had to stay whole.</summary>
-    private const int LongText = 500;
+    private const int LongTextLength = 500;
 
     /// <summary>The colour of a cell by its class: a box that nobody may tick, and the signals of a heat table.</summary>
     private static readonly Dictionary<string, string> Fills = new()
@@ -52,7 +52,7 @@ internal sealed class WordTable
         foreach (var (isHead, cells) in Rows(table))
         {
             var properties = new W.TableRowProperties();
-            if (cells.All(cell => cell.Cell.TextContent.Length < LongText))
+            if (cells.All(cell => cell.Cell.TextContent.Length < LongTextLength))
                 properties.Append(new W.CantSplit());
             if (isHead)
                 properties.Append(new W.TableHeader());
@@ -97,10 +97,10 @@ internal sealed class WordTable
         W.VerticalMerge? merge
     )
     {
-        var small = widths.Length >= ColumnsForSmallFont;
+        var usesSmallFont = widths.Length >= ColumnsForSmallFont;
         var fill = cell?.ClassList.Select(Fills.GetValueOrDefault).OfType<string>().FirstOrDefault();
-        var headStyle = small ? WordStyles.SmallCellHead : WordStyles.CellHead;
-        var bodyStyle = small ? WordStyles.SmallCell : WordStyles.Cell;
+        var headStyle = usesSmallFont ? WordStyles.SmallCellHead : WordStyles.CellHead;
+        var bodyStyle = usesSmallFont ? WordStyles.SmallCell : WordStyles.Cell;
         return blocks.Cell(
             cell,
             widths.AsSpan(column, columnSpan).ToArray().Sum(),

@@ -24,20 +24,20 @@ public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider prot
     private sealed record Content(string Options, DateTimeOffset MadeAt);
 
     /// <summary>Returns null if the operator has switched passkeys off.</summary>
-    public PasskeyForm? ToSignIn(HttpContext http) =>
-        passkeys.AreOn ? Seal(passkeys.ChallengeToSignIn(SiteOf(http))) : null;
+    public PasskeyForm? CreateSignInForm(HttpContext http) =>
+        passkeys.AreOn ? Seal(passkeys.CreateSignInChallenge(SiteOf(http))) : null;
 
     /// <summary>Returns null if the operator has switched passkeys off.</summary>
-    public async Task<PasskeyForm?> ToAddAsync(HttpContext http, Account account) =>
-        passkeys.AreOn ? Seal(await passkeys.ChallengeToAddAsync(SiteOf(http), account)) : null;
+    public async Task<PasskeyForm?> CreateAddFormAsync(HttpContext http, Account account) =>
+        passkeys.AreOn ? Seal(await passkeys.CreateRegistrationChallengeAsync(SiteOf(http), account)) : null;
 
     public async Task<UsedPasskey?> UseAsync(HttpContext http) =>
-        Open(http) is { } challenge
+        Unseal(http) is { } challenge
             ? await passkeys.UseAsync(SiteOf(http), challenge, AnswerOf(http), http.Origin())
             : null;
 
     public async Task<Refusal?> AddAsync(HttpContext http, Viewer owner, Account account) =>
-        Open(http) is { } challenge
+        Unseal(http) is { } challenge
             ? await passkeys.AddAsync(SiteOf(http), owner, account, challenge, AnswerOf(http), http.Origin())
             : Passkeys.NotAccepted;
 
@@ -51,7 +51,7 @@ public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider prot
             protector.Protect(JsonSerializer.Serialize(new Content(challenge.Options, challenge.MadeAt.InVietnam)))
         );
 
-    private PasskeyChallenge? Open(HttpContext http)
+    private PasskeyChallenge? Unseal(HttpContext http)
     {
         if (protector.UnprotectOrNull(http.Request.Form[ChallengeField].ToString()) is not { } json)
             return null;

@@ -33,12 +33,12 @@ public sealed class PasswordProofs(IDataProtectionProvider protection, Logins lo
     /// <summary>Null when the proof is forged or old, or the account has changed since.</summary>
     public async Task<Account?> ReadAsync(string proof, CancellationToken cancel)
     {
-        if (Open(proof) is not { } content || content.Until <= clock.GetUtcNow())
+        if (Unprotect(proof) is not { } content || content.Until <= clock.GetUtcNow())
             return null;
         var account = await logins.FindAsync(content.UserName, cancel);
         return account is { Enabled: true } && account.Stamp == content.Stamp ? account : null;
     }
 
-    private Content? Open(string proof) =>
+    private Content? Unprotect(string proof) =>
         protector.UnprotectOrNull(proof) is { } json ? JsonSerializer.Deserialize<Content>(json) : null;
 }

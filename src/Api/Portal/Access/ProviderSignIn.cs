@@ -12,7 +12,7 @@ public static partial class ProviderSignIn
     public const string Scheme = "OpenIdConnect";
 
     /// <summary>The scheme for a person whom the provider has authenticated, but who is not yet linked to an account here.</summary>
-    public const string Linking = "linking";
+    public const string LinkingScheme = "linking";
 
     /// <summary>The parameter of a sign-out that holds the id_token of its session.</summary>
     public const string IdToken = "id_token";
@@ -25,7 +25,7 @@ public static partial class ProviderSignIn
     )
     {
         if (!configuration.NamesIdentityProvider())
-            return Results.LocalRedirect(Addresses.With("/sign-in", ("to", to)));
+            return Results.LocalRedirect(Addresses.WithQuery("/sign-in", ("to", to)));
         try
         {
             await http.ChallengeAsync(Scheme, new AuthenticationProperties { RedirectUri = Addresses.Local(to) });
@@ -34,7 +34,7 @@ public static partial class ProviderSignIn
         catch (InvalidOperationException exception)
         {
             LogUnavailable(log, exception);
-            return Results.LocalRedirect(Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", to)));
+            return Results.LocalRedirect(Addresses.WithQuery("/sign-in", ("failed", "identity-provider"), ("to", to)));
         }
     }
 

@@ -30,12 +30,12 @@ public sealed class SentCodes(
         "code",
         "wrong-code",
         new(
-            $"Mã không đúng hoặc đã quá {CodeMessage.Minutes} phút. Đề nghị nhập lại, hoặc lấy mã mới.",
-            $"The code is incorrect or more than {CodeMessage.Minutes} minutes old. Try again or request a new code."
+            $"Mã không đúng hoặc đã quá {CodeMessage.ValidMinutes} phút. Đề nghị nhập lại, hoặc lấy mã mới.",
+            $"The code is incorrect or more than {CodeMessage.ValidMinutes} minutes old. Try again or request a new code."
         )
     );
 
-    private static readonly Refusal TooMany = new(
+    private static readonly Refusal TooManyAttempts = new(
         SignIns.TooManyFailures.Code,
         "Đã thử nhiều lần. Đề nghị thử lại sau một giờ, hoặc nhờ người quản trị cấp mật khẩu một lần.",
         "Too many attempts. Try again in an hour, or ask the administrator for a one-time password."
@@ -54,7 +54,7 @@ public sealed class SentCodes(
         if (userName.Length is 0 or > UserNames.MaxLength)
             return Refusal.Invalid("userName", "Đề nghị nhập tên đăng nhập.", "Enter your username.");
         if (!throttle.MaySendCode(userName, ClientNetwork.GetKey(http.Connection.RemoteIpAddress)))
-            return TooMany;
+            return TooManyAttempts;
         var account = await logins.FindAsync(userName, http.RequestAborted);
         return Send(userName, MayRecover(account) ? account : null, newAddress: null);
     }
@@ -63,16 +63,16 @@ public sealed class SentCodes(
     public Result<string> SendForAddress(HttpContext http, Account account, string address) =>
         throttle.MaySendCode(account.UserName, ClientNetwork.GetKey(http.Connection.RemoteIpAddress))
             ? Send(account.UserName, account, address)
-            : TooMany;
+            : TooManyAttempts;
 
     /// <param name="isForPassword">a code that proves a new address never replaces a password</param>
     public async Task<Result<ProvenCode>> CheckAsync(string postedTicket, string typedCode, bool isForPassword)
     {
-        if (Open(postedTicket) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
+        if (DecryptTicket(postedTicket) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
             return WrongCode;
         // the attempt is counted before anything is awaited, so that many guesses at once gain nothing
         if (!throttle.MayTryCode(ticket.UserName))
-            return TooMany;
+            return TooManyAttempts;
         var digits = string.Concat(typedCode.Where(char.IsAsciiDigit));
         var isRight = CryptographicOperations.FixedTimeEquals(
             Encoding.ASCII.GetBytes(digits),
@@ -95,7 +95,7 @@ public sealed class SentCodes(
         var code = RandomNumberGenerator.GetString("0123456789", Digits);
         if (account is not null && (newAddress ?? account.RecoveryAddress) is { } address)
             sender.Send(new(address, account.Name, code, IsForPassword: newAddress is null));
-        var until = clock.GetUtcNow().AddMinutes(CodeMessage.Minutes).ToUnixTimeSeconds();
+        var until = clock.GetUtcNow().AddMinutes(CodeMessage.ValidMinutes).ToUnixTimeSeconds();
         return protector.Protect(
             JsonSerializer.Serialize(new Ticket(userName, SealOf(account), code, until, newAddress))
         );
@@ -107,7 +107,7 @@ public sealed class SentCodes(
             SHA256.HashData(Encoding.UTF8.GetBytes($"{account?.Stamp} {account?.RecoveryAddress}"))
         );
 
-    private Ticket? Open(string postedTicket)
+    private Ticket? DecryptTicket(string postedTicket)
     {
         try
         {

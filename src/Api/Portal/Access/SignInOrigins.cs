@@ -32,14 +32,14 @@ public static class SignInOrigins
     public static SignInOrigin Origin(this HttpContext http)
     {
         var agent = http.Request.Headers.UserAgent.ToString();
-        var device = string.Join(", ", FirstIn(agent, Browsers).Concat(FirstIn(agent, Systems)));
+        var device = string.Join(", ", FindFirstProduct(agent, Browsers).Concat(FindFirstProduct(agent, Systems)));
         var address = http.Connection.RemoteIpAddress;
         if (address is { IsIPv4MappedToIPv6: true })
             address = address.MapToIPv4();
         return new(device, address?.ToString() ?? "");
     }
 
-    private static IEnumerable<string> FirstIn(string agent, (string Mark, string Name)[] products) =>
+    private static IEnumerable<string> FindFirstProduct(string agent, (string Mark, string Name)[] products) =>
         products
             .Where(product => agent.Contains(product.Mark, StringComparison.Ordinal))
             .Select(product => product.Name)

@@ -32,44 +32,44 @@ public sealed class SignInThrottle : IDisposable
     public const int MaxSentToAccount = 5,
         MaxSentFromNetwork = 60;
 
-    private readonly PartitionedRateLimiter<string> sentToAccount = Limiter<string>(
+    private readonly PartitionedRateLimiter<string> sentToAccount = CreateLimiter<string>(
         MaxSentToAccount,
         TimeSpan.FromHours(1)
     );
-    private readonly PartitionedRateLimiter<string> sentFromNetwork = Limiter<string>(
+    private readonly PartitionedRateLimiter<string> sentFromNetwork = CreateLimiter<string>(
         MaxSentFromNetwork,
         TimeSpan.FromHours(1)
     );
-    private readonly PartitionedRateLimiter<string> sentCodeTries = Limiter<string>(MaxCodes, TimeSpan.FromHours(1));
-    private readonly PartitionedRateLimiter<(string Account, string Place)> places = Limiter<(string, string)>(
+    private readonly PartitionedRateLimiter<string> sentCodeTries = CreateLimiter<string>(MaxCodes, TimeSpan.FromHours(1));
+    private readonly PartitionedRateLimiter<(string Account, string Place)> failuresByPlace = CreateLimiter<(string, string)>(
         MaxFromOnePlace,
         TimeSpan.FromMinutes(5)
     );
-    private readonly PartitionedRateLimiter<string> unknownPlaces = Limiter<string>(
+    private readonly PartitionedRateLimiter<string> failuresFromUnknownPlaces = CreateLimiter<string>(
         MaxFromUnknownPlaces,
         TimeSpan.FromHours(1)
     );
-    private readonly PartitionedRateLimiter<(string Account, bool IsKnown)> codes = Limiter<(string, bool)>(
+    private readonly PartitionedRateLimiter<(string Account, bool IsKnown)> codeFailures = CreateLimiter<(string, bool)>(
         MaxCodes,
         TimeSpan.FromHours(1)
     );
 
     public bool IsLockedOut(string account, SignInPlace place) =>
-        IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(unknownPlaces, account);
+        IsLimitReached(failuresByPlace, (account, place.Name)) || !place.IsKnown && IsLimitReached(failuresFromUnknownPlaces, account);
 
     /// <summary>Counts a wrong password.</summary>
     public void RecordFailure(string account, SignInPlace place)
     {
-        places.AttemptAcquire((account, place.Name)).Dispose();
+        failuresByPlace.AttemptAcquire((account, place.Name)).Dispose();
         if (!place.IsKnown)
-            unknownPlaces.AttemptAcquire(account).Dispose();
+            failuresFromUnknownPlaces.AttemptAcquire(account).Dispose();
     }
 
-    public bool AreCodesLockedOut(string account, SignInPlace place) => IsSpent(codes, (account, place.IsKnown));
+    public bool AreCodesLockedOut(string account, SignInPlace place) => IsLimitReached(codeFailures, (account, place.IsKnown));
 
     /// <summary>Counts a wrong second-factor code.</summary>
     public void RecordCodeFailure(string account, SignInPlace place) =>
-        codes.AttemptAcquire((account, place.IsKnown)).Dispose();
+        codeFailures.AttemptAcquire((account, place.IsKnown)).Dispose();
 
     /// <summary>Counts a request for a code, whether or not the account exists.</summary>
     public bool MaySendCode(string account, string network) =>
@@ -83,9 +83,9 @@ public sealed class SignInThrottle : IDisposable
         sentToAccount.Dispose();
         sentFromNetwork.Dispose();
         sentCodeTries.Dispose();
-        codes.Dispose();
-        places.Dispose();
-        unknownPlaces.Dispose();
+        codeFailures.Dispose();
+        failuresByPlace.Dispose();
+        failuresFromUnknownPlaces.Dispose();
     }
 
     private static bool TryAcquire(PartitionedRateLimiter<string> limiter, string key)
@@ -94,13 +94,13 @@ public sealed class SignInThrottle : IDisposable
         return lease.IsAcquired;
     }
 
-    private static bool IsSpent<T>(PartitionedRateLimiter<T> limiter, T key)
+    private static bool IsLimitReached<T>(PartitionedRateLimiter<T> limiter, T key)
     {
         using var lease = limiter.AttemptAcquire(key, 0);
         return !lease.IsAcquired;
     }
 
-    private static PartitionedRateLimiter<T> Limiter<T>(int limit, TimeSpan window)
+    private static PartitionedRateLimiter<T> CreateLimiter<T>(int limit, TimeSpan window)
         where T : notnull =>
         PartitionedRateLimiter.Create<T, T>(key =>
             RateLimitPartition.GetFixedWindowLimiter(key, _ => new FixedWindowRateLimiterOptions

@@ -46,7 +46,7 @@ public sealed class SignIns(
         "Đề nghị nhập mật khẩu hiện tại, rồi làm lại.",
         "Enter your current password, and try again."
     );
-    private static readonly Refusal WrongOwnPassword = new(
+    private static readonly Refusal WrongCurrentPassword = new(
         WrongPassword.Code,
         "Mật khẩu hiện tại không đúng.",
         "Your current password is incorrect."
@@ -65,11 +65,11 @@ public sealed class SignIns(
     /// <summary>This refusal is shown only after a correct password.</summary>
     private static Refusal OneTimeExpired(Instant until)
     {
-        var last = until.Day.AddDays(-1).Print();
+        var lastValidDay = until.Day.AddDays(-1).Print();
         return new(
             "one-time-over",
-            $"Mật khẩu dùng một lần này đã hết hạn ngày {last}. Đề nghị người quản trị cấp lại.",
-            $"This one-time password expired on {last}. Ask the administrator for a new one."
+            $"Mật khẩu dùng một lần này đã hết hạn ngày {lastValidDay}. Đề nghị người quản trị cấp lại.",
+            $"This one-time password expired on {lastValidDay}. Ask the administrator for a new one."
         );
     }
 
@@ -104,7 +104,7 @@ public sealed class SignIns(
     {
         var place = new SignInPlace($"session {viewer.Session?.Id}", IsKnown: true);
         var result = await CheckPasswordAsync(http, viewer.Account, password, place);
-        return result.Refusal == WrongPassword ? new(null, WrongOwnPassword) : result;
+        return result.Refusal == WrongPassword ? new(null, WrongCurrentPassword) : result;
     }
 
     /// <summary>Checks a code of a user who is already signed in. Returns null if it is right.</summary>
@@ -144,29 +144,29 @@ public sealed class SignIns(
         // a fast answer must not reveal whether the account exists, so the slow hash is computed for everybody
         if (account is not { Enabled: true, PasswordHash: not null } || OneTimePasswords.IsHash(account.PasswordHash))
             PasswordHashes.CheckAgainstDummy(password);
-        var form = account is { Enabled: true, PasswordHash: { } hash }
+        var matchingPassword = account is { Enabled: true, PasswordHash: { } hash }
             ? PasswordHashes.MatchingForm(hash, password)
             : null;
         // check again, so that parallel guesses get no more answers than sequential ones
         if (throttle.IsLockedOut(userName, place))
             return new(null, TooManyFailures);
-        if (account is null || form is null)
+        if (account is null || matchingPassword is null)
         {
             throttle.RecordFailure(userName, place);
-            await RecordAsync(http, SignInAudit.Failed, account, locksOut: throttle.IsLockedOut(userName, place));
+            await LogFailureAsync(http, SignInAudit.Failed, account, locksOut: throttle.IsLockedOut(userName, place));
             return new(null, WrongPassword);
         }
         if (logins.MustUseProvider(account))
         {
-            await RecordAsync(http, SignInAudit.Failed, account, locksOut: false);
+            await LogFailureAsync(http, SignInAudit.Failed, account, locksOut: false);
             return new(null, Logins.UsesProvider);
         }
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
         {
-            await RecordAsync(http, SignInAudit.Failed, account, locksOut: false);
+            await LogFailureAsync(http, SignInAudit.Failed, account, locksOut: false);
             return new(null, OneTimeExpired(until));
         }
-        if (!OneTimePasswords.IsHash(account.PasswordHash) && form != Credentials.Normalized(password))
+        if (!OneTimePasswords.IsHash(account.PasswordHash) && matchingPassword != Credentials.Normalized(password))
             await logins.RenewHashAsync(account, password);
         return new(account);
     }
@@ -181,10 +181,10 @@ public sealed class SignIns(
         if (throttle.AreCodesLockedOut(account.UserName, place))
             return new(null, TooManyCodes);
         // A wrong code is counted before anything is awaited, so that many guesses at once gain nothing.
-        if (!factors.Accepts(factor, code) || !await factors.UseAsync(account, code, http.Origin()))
+        if (!factors.Accepts(factor, code) || !await factors.TryUseCodeAsync(account, code, http.Origin()))
         {
             throttle.RecordCodeFailure(account.UserName, place);
-            await RecordAsync(
+            await LogFailureAsync(
                 http,
                 SignInAudit.CodeFailed,
                 account,
@@ -202,7 +202,7 @@ public sealed class SignIns(
         return new(account);
     }
 
-    private async Task RecordAsync(HttpContext http, AuditAct failure, Account? account, bool locksOut)
+    private async Task LogFailureAsync(HttpContext http, AuditAct failure, Account? account, bool locksOut)
     {
         await log.RecordFailureAsync(failure, account, http.Origin());
         if (locksOut)

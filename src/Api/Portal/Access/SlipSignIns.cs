@@ -25,13 +25,13 @@ public sealed class SlipSignIns(
     public async Task<Result<ValidSlip>> CheckAsync(HttpContext http, string slip)
     {
         // a user name cannot contain a space, so this key never equals the key of an account
-        var counted = $"slip {SlipLinks.PersonOf(slip)}";
+        var throttleKey = $"slip {SlipLinks.PersonOf(slip)}";
         var place = new SignInPlace(ClientNetwork.GetKey(http.Connection.RemoteIpAddress), IsKnown: false);
-        if (throttle.IsLockedOut(counted, place))
+        if (throttle.IsLockedOut(throttleKey, place))
             return SignIns.TooManyFailures;
         if (await links.FindAsync(slip) is { } valid)
             return valid;
-        throttle.RecordFailure(counted, place);
+        throttle.RecordFailure(throttleKey, place);
         return NotValid;
     }
 
@@ -41,8 +41,8 @@ public sealed class SlipSignIns(
 
     /// <summary>Returns null if the browser is signed in.</summary>
     /// <param name="check">the result of <see cref="CheckAsync"/> in this request</param>
-    /// <param name="page">a random value that only the posting page has</param>
-    public async Task<Refusal?> UseAsync(HttpContext http, string slip, Result<ValidSlip> check, string page)
+    /// <param name="pageNonce">a random value that only the posting page has</param>
+    public async Task<Refusal?> UseAsync(HttpContext http, string slip, Result<ValidSlip> check, string pageNonce)
     {
         var (valid, refusal) = check;
         if (refusal == SignIns.TooManyFailures)
@@ -53,8 +53,8 @@ public sealed class SlipSignIns(
             await browser.SignInAsync(http, valid.Account, SignInMethod.PasswordAlone);
             return null;
         }
-        var used = valid is null ? null : await UseUpAsync(valid.Account, SlipLinks.StampOf(slip, page));
-        if ((used ?? await links.JustUsedAsync(slip, page)) is not { } account)
+        var updatedAccount = valid is null ? null : await UseUpAsync(valid.Account, SlipLinks.StampOf(slip, pageNonce));
+        if ((updatedAccount ?? await links.FindIfJustUsedAsync(slip, pageNonce)) is not { } account)
         {
             await log.RecordFailureAsync(SignInAudit.Failed, await links.AccountOfAsync(slip), http.Origin());
             return NotValid;

@@ -18,14 +18,14 @@ public sealed record UnlinkedIdentity(string Issuer, string Subject, string? Nam
                     new(AccountClaims.Name, Name ?? ""),
                     new(AccountClaims.Session, Session),
                 ],
-                ProviderSignIn.Linking
+                ProviderSignIn.LinkingScheme
             )
         );
 
     /// <summary>Returns the person whom the provider has just authenticated in this browser, or null.</summary>
     public static async Task<UnlinkedIdentity?> FindAsync(HttpContext http)
     {
-        var user = (await http.AuthenticateAsync(ProviderSignIn.Linking)).Principal;
+        var user = (await http.AuthenticateAsync(ProviderSignIn.LinkingScheme)).Principal;
         if (user?.FindFirstValue(AccountClaims.Session) is not { } session)
             return null;
         return new(

@@ -143,7 +143,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
 
     public static UserActWords? Find(string name) => All.FirstOrDefault(act => act.Name == name);
 
-    public static Text? DoneWords(string? name) =>
+    public static Text? FindSuccessMessage(string? name) =>
         name switch
         {
             null => null,

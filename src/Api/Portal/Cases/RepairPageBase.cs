@@ -49,7 +49,7 @@ public abstract class RepairPageBase : PortalPage
     }
 
     /// <summary>Returns the posted repair. If none was chosen, it refuses the form and returns null.</summary>
-    protected RepairAct? ChosenAct()
+    protected RepairAct? ReadActOrRefuse()
     {
         if (Enum.TryParse<RepairAct>(PostedText("repair"), out var act))
             return act;

@@ -4,11 +4,11 @@ namespace Procedures.Api.Portal.Frame;
 /// <param name="OtherPaths">the pages under these paths belong to the entry too</param>
 public sealed record MenuEntry(string Address, string Icon, string Vi, string En, params string[] OtherPaths)
 {
-    public string Words(Language language) => language.Say(Vi, En);
+    public string LabelIn(Language language) => language.Say(Vi, En);
 
     public string? AriaCurrent(MenuEntry? current) => this == current ? "page" : null;
 
     /// <summary>Whether the page at this path belongs to the entry.</summary>
     public bool Covers(string path) =>
-        OtherPaths.Prepend(Address).Any(own => path == own || path.StartsWith($"{own}/", StringComparison.Ordinal));
+        OtherPaths.Prepend(Address).Any(entryPath => path == entryPath || path.StartsWith($"{entryPath}/", StringComparison.Ordinal));
 }

@@ -42,7 +42,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
     /// <summary>
     /// A menu that is too long drops these entries, in this order. My tasks, Cases and the unit's page link to them.
     /// </summary>
-    private static readonly MenuEntry[] Dispensable = [Campaigns, NewCase, Papers];
+    private static readonly MenuEntry[] DroppableEntries = [Campaigns, NewCase, Papers];
 
     /// <summary>The entries of a phone's bottom bar. If not all fit, its last place opens the rest.</summary>
     public IEnumerable<MenuEntry> Bar => Entries.Count <= PlacesInBar ? Entries : Entries.Take(PlacesInBar - 1);
@@ -50,7 +50,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
     public static ViewerMenu Build(ViewContext context)
     {
         MenuEntry[] entries = [.. EntriesOf(context)];
-        var dropped = Dispensable.Intersect(entries).Take(entries.Length - MaxEntries);
+        var dropped = DroppableEntries.Intersect(entries).Take(entries.Length - MaxEntries);
         return new([.. entries.Except(dropped)]);
     }
 
@@ -72,7 +72,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
             .OrderBy(post => post.Path.Length)
             .Select(post => (OrganisationId?)post.Organisation)
             .FirstOrDefault();
-        var hasDashboard = HomeQueries.IsFor(viewer, context.Organisations);
+        var hasDashboard = HomeQueries.IsAvailableTo(viewer, context.Organisations);
         var myCell = cell is null ? null : new MenuEntry($"/organisations/{cell}", "house", "Chi bộ", "My cell");
         var isAboveCells = committee is not null;
         // a clerk has no dashboard, and uses the paper register most

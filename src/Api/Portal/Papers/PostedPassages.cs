@@ -32,8 +32,8 @@ internal static class PostedPassages
         var passages = before.ToDictionary();
         foreach (var id in NamesAfter(TextPrefix, form))
         {
-            if (Typed(form, TextPrefix + id) is { } words && words != Typed(form, DefaultTextPrefix + id))
-                passages[id] = words;
+            if (ReadText(form, TextPrefix + id) is { } text && text != ReadText(form, DefaultTextPrefix + id))
+                passages[id] = text;
             else
                 passages.Remove(id);
         }
@@ -51,15 +51,15 @@ internal static class PostedPassages
     /// Returns the fields that the form has as blanks, each with its text. The text is null if the blank was left
     /// empty.
     /// </summary>
-    public static IEnumerable<(string Field, string? Words)> FieldsIn(
+    public static IEnumerable<(string Field, string? Words)> ReadFilledFields(
         IFormCollection form,
         IEnumerable<FieldView> fields
     ) =>
         NamesAfter(FieldPrefix, form)
-            .Intersect(fields.Where(TakesBlank).Select(field => field.Id))
-            .Select(id => (id, Typed(form, FieldPrefix + id)));
+            .Intersect(fields.Where(CanBeFilledFromBlank).Select(field => field.Id))
+            .Select(id => (id, ReadText(form, FieldPrefix + id)));
 
-    public static bool TakesBlank(FieldView field) =>
+    public static bool CanBeFilledFromBlank(FieldView field) =>
         field is { Type: FieldType.Text or FieldType.LongText, Shown: true, ReadOnly: false, OnlyWith: null };
 
     private static IEnumerable<string> NamesAfter(string prefix, IFormCollection form) =>
@@ -67,6 +67,6 @@ internal static class PostedPassages
             .Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
             .Select(name => name[prefix.Length..]);
 
-    private static string? Typed(IFormCollection form, string name) =>
-        form[name].ToString().Trim() is { Length: > 0 } words ? words.ReplaceLineEndings("\n") : null;
+    private static string? ReadText(IFormCollection form, string name) =>
+        form[name].ToString().Trim() is { Length: > 0 } text ? text.ReplaceLineEndings("\n") : null;
 }

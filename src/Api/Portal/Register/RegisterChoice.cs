@@ -19,7 +19,7 @@ public sealed record RegisterChoice(string Act, Text Title, Text Help)
         new("Ghi sai ngay từ đầu.", "The details were entered incorrectly.")
     );
 
-    internal static readonly RegisterChoice[] OfMember =
+    internal static readonly RegisterChoice[] ForMember =
     [
         Change,
         Correct,
@@ -40,7 +40,7 @@ public sealed record RegisterChoice(string Act, Text Title, Text Help)
         ),
     ];
 
-    internal static readonly RegisterChoice[] OfOrganisation =
+    internal static readonly RegisterChoice[] ForOrganisation =
     [
         Change with
         {

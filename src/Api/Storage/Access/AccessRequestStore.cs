@@ -72,7 +72,7 @@ public sealed class AccessRequestStore(IDatabase database)
     );
 
     /// <summary>Checks whether a secretary or inspection head has ever taken over an account, or any request was ever made.</summary>
-    public async Task<bool> HasBegunAsync() =>
+    public async Task<bool> HasTwoPersonRuleBegunAsync() =>
         await database.AnyAsync(ReadAny.With()) || await database.AnyAsync(ReadAnyApprover.With());
 
     public async Task<AccessRequest?> FindAsync(int number) =>
@@ -93,7 +93,7 @@ public sealed class AccessRequestStore(IDatabase database)
             )
         ).FirstOrDefault();
 
-    public static Call Adding(AccessRequest request, string act) =>
+    public static Call BuildAddCall(AccessRequest request, string act) =>
         Insert.With(
             request.Number,
             request.At,
@@ -105,7 +105,7 @@ public sealed class AccessRequestStore(IDatabase database)
         );
 
     /// <summary>Touches no row when somebody has answered already.</summary>
-    public static Call Answering(AccessRequest answered) =>
+    public static Call BuildAnswerCall(AccessRequest answered) =>
         Answer.With(answered.Number, answered.State, answered.AnsweredAt, answered.AnsweredByName, answered.Reason);
 
     private static AccessRequest Read(Row row) =>

@@ -15,7 +15,7 @@ public sealed record Account(
     int Place = 0
 )
 {
-    private static readonly TimeSpan FirstFactorTime = TimeSpan.FromDays(1);
+    private static readonly TimeSpan FirstFactorWindow = TimeSpan.FromDays(1);
 
     /// <summary>Every session carries this stamp. Changing it ends all the account's sessions.</summary>
     public string Stamp { get; init; } = "";
@@ -66,9 +66,9 @@ public sealed record Account(
     /// Opens the time window for adding a first factor. The owner has just proved their identity with more than a
     /// password: they used a one-time password, or spoke to the person who confirms the account.
     /// </summary>
-    public Account VouchedFor(Instant now) => this with { FirstFactorUntil = now + FirstFactorTime };
+    public Account VouchedFor(Instant now) => this with { FirstFactorUntil = now + FirstFactorWindow };
 
-    public bool WasVouchedForWithin(TimeSpan time, Instant now) => now + FirstFactorTime < FirstFactorUntil + time;
+    public bool WasVouchedForWithin(TimeSpan time, Instant now) => now + FirstFactorWindow < FirstFactorUntil + time;
 
     /// <summary>
     /// After a recovery, an account without a second factor becomes unconfirmed. Whoever runs the mail server or the
@@ -165,7 +165,7 @@ public sealed class AccountStore(IDatabase database)
     private static readonly Statement PutEmail = new("update persons set email = $2:text where id = $1:int");
 
     public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) =>
-        await FirstAsync(ByName.With(Key(userName)), cancel);
+        await FirstAsync(ByName.With(NormalizeUserName(userName)), cancel);
 
     /// <summary>
     /// Finds an account by identity provider and the provider's id for the person. It never uses an address, which may change owners.
@@ -243,7 +243,7 @@ public sealed class AccountStore(IDatabase database)
 
     public Task SaveAsync(Account account, CancellationToken cancel = default)
     {
-        List<Call> calls = [Putting(account)];
+        List<Call> calls = [BuildSaveCall(account)];
         if (account.Email is { } email)
             calls.Add(PutEmail.With(account.Person, email));
         return database.WriteAsync(calls, cancel);
@@ -257,9 +257,9 @@ public sealed class AccountStore(IDatabase database)
     public async Task<bool> TrySetOneTimeHashAsync(PersonId person, string stamp, string hash) =>
         await database.TryWriteAsync(PutOneTimeHash.With(person, stamp, hash));
 
-    public static Call Putting(Account account) =>
+    public static Call BuildSaveCall(Account account) =>
         Put.With(
-            Key(account.UserName),
+            NormalizeUserName(account.UserName),
             account.PasswordHash,
             account.Person,
             account.Enabled,
@@ -277,22 +277,22 @@ public sealed class AccountStore(IDatabase database)
         );
 
     /// <summary>Builds a query that reads a person's accounts inside a transaction.</summary>
-    internal static Query Reading(PersonId person, Action<Account> onAccount) =>
+    internal static Query BuildReadQuery(PersonId person, Action<Account> onAccount) =>
         new(ByPerson.With(person), row => onAccount(Read(row)));
 
-    public static Query Reading(string userName, Action<Account> onAccount) =>
-        new(ByName.With(Key(userName)), row => onAccount(Read(row)));
+    public static Query BuildReadQuery(string userName, Action<Account> onAccount) =>
+        new(ByName.With(NormalizeUserName(userName)), row => onAccount(Read(row)));
 
-    internal static Query Reading(string issuer, string sub, Action<Account> onAccount) =>
+    internal static Query BuildReadQuery(string issuer, string sub, Action<Account> onAccount) =>
         new(BySubject.With(issuer, sub), row => onAccount(Read(row)));
 
-    internal static Query ReadingShutOut(Instant now, Action<PersonId> onPerson) =>
+    internal static Query BuildShutOutQuery(Instant now, Action<PersonId> onPerson) =>
         new(ReadShutOut.With(now), row => onPerson(row.Person(0)));
 
-    internal static Query ReadingAll(Action<Account> onAccount) => new(All.With(), row => onAccount(Read(row)));
+    internal static Query BuildReadAllQuery(Action<Account> onAccount) => new(All.With(), row => onAccount(Read(row)));
 
     /// <summary>Normalises a user name for storing and comparing, however the keyboard encodes its letters.</summary>
-    public static string Key(string userName) =>
+    public static string NormalizeUserName(string userName) =>
         Credentials
             .Normalized(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter))))
             .Trim()

@@ -73,7 +73,7 @@ public static class AuditLog
     /// <summary>Takes the lock, numbers the entries and returns their rows for the commit. The transaction must run alone.</summary>
     /// <param name="by">null: the server itself</param>
     /// <param name="idempotency">is stored with the first entry</param>
-    public static async Task<Call[]> AddingAsync(
+    public static async Task<Call[]> BuildAddCallsAsync(
         ITransaction transaction,
         Instant at,
         PersonId? by,
@@ -86,12 +86,12 @@ public static class AuditLog
         return
         [
             .. entries.Select(
-                (added, index) => RowOf(first + index, added.Act, added.Entry, index == 0 ? idempotency : null)
+                (added, index) => BuildEntryCall(first + index, added.Act, added.Entry, index == 0 ? idempotency : null)
             ),
         ];
 
-        Call RowOf(int number, IAuditAct act, AuditLogEntry entry, Idempotency? request) =>
-            Chain.Adding(
+        Call BuildEntryCall(int number, IAuditAct act, AuditLogEntry entry, Idempotency? request) =>
+            Chain.BuildAddCall(
                 number,
                 at,
                 by,
@@ -114,7 +114,7 @@ public static class AuditLog
             );
     }
 
-    public static async Task<Call> AddingAsync(
+    public static async Task<Call> BuildAddCallsAsync(
         ITransaction transaction,
         Instant at,
         PersonId? by,
@@ -122,7 +122,7 @@ public static class AuditLog
         IAuditAct act,
         AuditLogEntry entry,
         Idempotency? idempotency = null
-    ) => (await AddingAsync(transaction, at, by, byName, [(act, entry)], idempotency))[0];
+    ) => (await BuildAddCallsAsync(transaction, at, by, byName, [(act, entry)], idempotency))[0];
 
     /// <summary>Writes one entry before the transaction commits. The entry is committed or rolled back with it.</summary>
     public static async Task WriteAsync(
@@ -132,7 +132,7 @@ public static class AuditLog
         string byName,
         IAuditAct act,
         AuditLogEntry entry
-    ) => await transaction.WriteAsync([await AddingAsync(transaction, at, by, byName, act, entry)]);
+    ) => await transaction.WriteAsync([await BuildAddCallsAsync(transaction, at, by, byName, act, entry)]);
 
     /// <summary>Commits the entry of an act that changes nothing else, such as an export.</summary>
     public static Task CommitAsync(
@@ -147,7 +147,7 @@ public static class AuditLog
         database.RunAsync(
             async transaction =>
             {
-                await transaction.CommitAsync([await AddingAsync(transaction, at, by, byName, act, entry)]);
+                await transaction.CommitAsync([await BuildAddCallsAsync(transaction, at, by, byName, act, entry)]);
                 return true;
             },
             alone: true,
@@ -155,7 +155,7 @@ public static class AuditLog
         );
 
     /// <summary>Reads the entry that an earlier identical request wrote: the hash of its content, and whom it was about.</summary>
-    public static Query ReadingEarlierRequest(
+    public static Query BuildEarlierRequestQuery(
         Idempotency idempotency,
         Action<string?, PersonId, OrganisationId?> onEntry
     ) =>

@@ -59,7 +59,7 @@ internal sealed class ChainedLog
         transaction.TakeNumbersAsync(counter, 0, count);
 
     /// <summary>Rows must be written in the order of their numbers.</summary>
-    public Call Adding(params object?[] values)
+    public Call BuildAddCall(params object?[] values)
     {
         var stored = values.Select((value, column) => IsEncrypted(column) ? Concealed.Text((string?)value) : value);
         return insert.With([.. stored, EventChain.Start, DigestOf(values)]);
@@ -76,29 +76,29 @@ internal sealed class ChainedLog
     /// <summary>The number of the first row that was changed or is missing; null when the chain is whole.</summary>
     public async Task<int?> FindBreakAsync(IDatabase database, CancellationToken cancel)
     {
-        var expected = await LastNumberAsync(database, cancel);
+        var expectedLast = await LastNumberAsync(database, cancel);
         var last = 0;
-        await foreach (var block in LinksAsync(database.Reader(cancel)))
+        await foreach (var block in ReadLinkBlocksAsync(database.Reader(cancel)))
         foreach (var link in block)
         {
             if (!link.Computed.AsSpan().SequenceEqual(link.Stored))
                 return last + 1;
             last = link.Number;
         }
-        return last < expected ? last + 1 : null;
+        return last < expectedLast ? last + 1 : null;
     }
 
     /// <summary>Computes and stores the hash of every row.</summary>
     public async Task HashAllRowsAsync(ITransaction transaction)
     {
         await TakeNumbersAsync(transaction, 0);
-        await foreach (var block in LinksAsync(transaction.ReadAsync))
+        await foreach (var block in ReadLinkBlocksAsync(transaction.ReadAsync))
             await transaction.WriteAsync([.. block.Select(link => setHash.With(link.Number, link.Computed))]);
     }
 
     private sealed record Link(int Number, byte[]? Stored, byte[] Computed);
 
-    private async IAsyncEnumerable<List<Link>> LinksAsync(Func<Query[], Task> read)
+    private async IAsyncEnumerable<List<Link>> ReadLinkBlocksAsync(Func<Query[], Task> read)
     {
         var last = new Link(int.MinValue, null, EventChain.Start);
         while (true)

@@ -23,8 +23,8 @@ public sealed class ClosedSignIn(SettingStore settings)
         return !isKnownOpen;
     }
 
-    public static Call Opening() => Open.With();
+    public static Call BuildOpenCall() => Open.With();
 
-    internal static Call Closing(DateOnly day) =>
-        SettingStore.Setting(Setting, day.ToString("O", CultureInfo.InvariantCulture));
+    internal static Call BuildCloseCall(DateOnly day) =>
+        SettingStore.BuildSetCall(Setting, day.ToString("O", CultureInfo.InvariantCulture));
 }

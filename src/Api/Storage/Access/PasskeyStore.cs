@@ -75,7 +75,7 @@ public sealed class PasskeyStore(IDatabase database)
     public async Task<bool> TryUseAsync(string id, long signCount, Instant challengedAt) =>
         await database.TryWriteAsync(PutUse.With(id, signCount, challengedAt));
 
-    public static Call Adding(Passkey key) =>
+    public static Call BuildAddCall(Passkey key) =>
         Add.With(
             key.Id,
             key.UserName,
@@ -89,17 +89,17 @@ public sealed class PasskeyStore(IDatabase database)
             key.IsLost
         );
 
-    public static Call Dropping(Passkey key) => Drop.With(key.Id, key.UserName);
+    public static Call BuildDeleteCall(Passkey key) => Drop.With(key.Id, key.UserName);
 
-    public static Call MarkingLost(Passkey key) => PutLost.With(key.Id, true);
+    public static Call BuildMarkLostCall(Passkey key) => PutLost.With(key.Id, true);
 
     /// <summary>Keeps the passkeys of an account that gets a new stamp.</summary>
-    public static Call Keeping(Account before, Account after) =>
+    public static Call BuildKeepCall(Account before, Account after) =>
         PutStamp.With(before.UserName, before.Stamp, after.Stamp);
 
-    public static Call DroppingLost(Account account) => DropLost.With(account.UserName);
+    public static Call BuildDeleteLostCall(Account account) => DropLost.With(account.UserName);
 
-    public static Call DroppingEnded() => DropEnded.With();
+    public static Call BuildDeleteEndedCall() => DropEnded.With();
 
     private static Passkey Read(Row row) =>
         new(row.Text(0), row.Text(1), row.Text(2), row.Text(3), row.Long(4), row.Text(5), row.Instant(6))

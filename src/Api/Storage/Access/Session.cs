@@ -58,5 +58,5 @@ public sealed record Session
     public string? Passkey { get; init; }
 
     /// <summary>A session that began with a passkey and names none may have begun with any of them.</summary>
-    public bool RestsOn(Passkey key) => Passkey is null ? Kind == SessionKind.Passkey : Passkey == key.Id;
+    public bool MayHaveUsed(Passkey key) => Passkey is null ? Kind == SessionKind.Passkey : Passkey == key.Id;
 }

@@ -15,7 +15,7 @@ public sealed class SessionStore(IDatabase database)
 
     private const string FromProvider = "select id, user_name, id_token from sessions where id_token is not null";
 
-    private static readonly TimeSpan MaxTouch = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan TouchTimeout = TimeSpan.FromSeconds(5);
 
     private static readonly Statement AllFromProvider = new(FromProvider);
     private static readonly Statement BySubject = new(
@@ -72,7 +72,7 @@ public sealed class SessionStore(IDatabase database)
     /// <param name="ownDeviceUntil">the new end, if the session is on the owner's own device</param>
     public async Task<bool> TryTouchAsync(string id, Instant now, Instant ownDeviceUntil)
     {
-        using var timeout = new CancellationTokenSource(MaxTouch);
+        using var timeout = new CancellationTokenSource(TouchTimeout);
         try
         {
             await database.WriteAsync([PutSeen.With(id, now, ownDeviceUntil)], timeout.Token);
@@ -93,17 +93,17 @@ public sealed class SessionStore(IDatabase database)
     public async Task<bool> DropAsync(string userName, string id) =>
         await database.TryWriteAsync(Drop.With(id, userName));
 
-    public static Call Dropping(ProviderSession session) => Drop.With(session.Id, session.UserName);
+    public static Call BuildDeleteCall(ProviderSession session) => Drop.With(session.Id, session.UserName);
 
-    public static Call Dropping(Session session) => Drop.With(session.Id, session.UserName);
+    public static Call BuildDeleteCall(Session session) => Drop.With(session.Id, session.UserName);
 
     /// <param name="passkey">the id of the passkey, if that was the second factor</param>
-    public static Call MarkingSecondFactor(Session session, string? passkey = null) =>
+    public static Call BuildMarkSecondFactorCall(Session session, string? passkey = null) =>
         PutSecondFactor.With(session.Id, true, passkey);
 
-    public static Call DroppingExpired(Instant now) => DropExpired.With(now);
+    public static Call BuildDeleteExpiredCall(Instant now) => DropExpired.With(now);
 
-    public Call Adding(Session session, string? idToken) =>
+    public Call BuildAddCall(Session session, string? idToken) =>
         Add.With(
             session.Id,
             session.UserName,
@@ -121,7 +121,7 @@ public sealed class SessionStore(IDatabase database)
             database.Cipher.Encrypt(idToken)
         );
 
-    internal static Query Reading(string id, Action<Session> found) => new(ById.With(id), row => found(Read(row)));
+    internal static Query BuildReadQuery(string id, Action<Session> found) => new(ById.With(id), row => found(Read(row)));
 
     private static Session Read(Row row) =>
         new()

@@ -17,15 +17,15 @@ public static class SignInKeys
     private static readonly Statement PutStamp = new("update accounts set stamp = $2:text where user_name = $1:text");
 
     /// <summary>Deletes the keys of tokens and cookies.</summary>
-    internal static Call[] Dropping => [DropTokenKey.With(), DropCookieKeys.With()];
+    internal static Call[] DeleteKeyCalls => [DropTokenKey.With(), DropCookieKeys.With()];
 
     /// <summary>Ends every session and token, in one transaction. The next host that starts makes new keys.</summary>
     public static async Task ReplaceAsync(IDatabase database, CancellationToken cancel = default)
     {
-        List<Call> calls = [.. Dropping, DropSessions.With(), RevokeServiceTokens.With()];
+        List<Call> calls = [.. DeleteKeyCalls, DropSessions.With(), RevokeServiceTokens.With()];
         await database.ReadAsync(
             cancel,
-            AccountStore.ReadingAll(account => calls.Add(PutStamp.With(account.UserName, Credentials.NewStamp())))
+            AccountStore.BuildReadAllQuery(account => calls.Add(PutStamp.With(account.UserName, Credentials.NewStamp())))
         );
         await database.WriteAsync(calls, cancel);
     }

@@ -15,10 +15,10 @@ public sealed class SignInLogStore(IDatabase database)
         $"select at, other_name, detail from {SignIns} and person = $1:int and number <> $2:int order by number desc limit 1"
     );
     private static readonly Statement CountAll = new(Count);
-    private static readonly Statement CountSinceOwn = new(
+    private static readonly Statement CountSincePersonSignIn = new(
         $"{Count} and number > coalesce((select max(number) from {SignIns} and person = $1), 0)"
     );
-    private static readonly Statement CountSinceAny = new(
+    private static readonly Statement CountSinceAnySignIn = new(
         $"{Count} and number > coalesce((select max(number) from {SignIns}), 0)"
     );
 
@@ -35,7 +35,7 @@ public sealed class SignInLogStore(IDatabase database)
     /// <param name="person">null counts the entries about nobody, since anybody last signed in</param>
     public static async Task<long> CountSinceSignInAsync(ITransaction transaction, PersonId? person, string act)
     {
-        var statement = person is null ? CountSinceAny : CountSinceOwn;
+        var statement = person is null ? CountSinceAnySignIn : CountSincePersonSignIn;
         var counts = await transaction.ListAsync(statement.With(person.GetValueOrDefault(), act), row => row.Long(0));
         return counts.Single();
     }

@@ -78,7 +78,7 @@ internal static class CaseFilters
     }
 
     /// <summary>Keeps the cases in which each search word is the start of a word in the search column.</summary>
-    public static IQueryable<CaseRow> Beginning(
+    public static IQueryable<CaseRow> WithWordPrefixes(
         this IQueryable<CaseRow> rows,
         string? words,
         ProceduresDb db,

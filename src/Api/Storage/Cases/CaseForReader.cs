@@ -15,14 +15,14 @@ internal sealed class CaseForReader
         $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForSystem} where id = $1:case"
     );
     private static readonly Statement ReadCase = new(
-        $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CaseAccessStatements.Exists}",
+        $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CaseAccessStatements.HasAccessSql}",
         Case,
         Int,
         Str,
         Long
     );
     private static readonly Statement ReadEntries = new(
-        $"select {History.Entries.Columns} from case_events where case_id = $1 and {CaseAccessStatements.Exists} order by number",
+        $"select {History.Entries.Columns} from case_events where case_id = $1 and {CaseAccessStatements.HasAccessSql} order by number",
         Case,
         Int,
         Str,
@@ -68,15 +68,15 @@ internal sealed class CaseForReader
     ) => Cached.GetAsync(Key.Create(scope, id), async () =>
         {
             var found = new CaseForReader();
-            object[] forReader = [id, scope.Person, CaseAccessStatements.PostsOf(scope), scope.Now];
-            var ofCase = scope.IsSystem ? ReadAny.With(id) : ReadCase.With(forReader);
-            var ofEntries = scope.IsSystem
+            object[] readerParameters = [id, scope.Person, CaseAccessStatements.EncodePosts(scope), scope.Now];
+            var caseCall = scope.IsSystem ? ReadAny.With(id) : ReadCase.With(readerParameters);
+            var entriesCall = scope.IsSystem
                 ? StoredCases.ReadEntries.With(id, int.MaxValue)
-                : ReadEntries.With(forReader);
+                : ReadEntries.With(readerParameters);
             await database.ReadAsync(
                 cancel,
-                new Query(ofCase, found.SetCase),
-                new Query(ofEntries, found.AddEntry),
+                new Query(caseCall, found.SetCase),
+                new Query(entriesCall, found.AddEntry),
                 new Query(ReadOwnWork.With(id, scope.Person), found.AddWork)
             );
             return found;
@@ -116,6 +116,6 @@ internal sealed class CaseForReader
     private sealed record Key(CaseId Case, PersonId Reader, string Posts, bool IsSystem)
     {
         public static Key Create(ReadScope scope, CaseId id) =>
-            new(id, scope.Person, CaseAccessStatements.PostsOf(scope), scope.IsSystem);
+            new(id, scope.Person, CaseAccessStatements.EncodePosts(scope), scope.IsSystem);
     }
 }

@@ -165,7 +165,7 @@ public sealed class CaseStore(
 
     /// <summary>A question and its answer exist only for the asker and the colleague.</summary>
     private static bool IsQuestionOfOthers(CaseEntry entry, PersonId reader) =>
-        entry.Events is [ColleagueEvent talk] && !talk.Question.IsReadBy(reader);
+        entry.Events is [ColleagueEvent colleagueEvent] && !colleagueEvent.Question.IsReadBy(reader);
 
     /// <summary>Returns a case without its restricted steps and its questions. Null if the whole case is restricted.</summary>
     public FoundCase? ForOutsiders(FoundCase whole) =>
@@ -188,7 +188,7 @@ public sealed class CaseStore(
         CancellationToken cancel
     )
     {
-        if (CaseVisibility.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
+        if (CaseVisibility.VisibleStepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
             return null;
         await AccessLog.WriteAsync(database, found.State.Id, scope, cancel);
         if (steps.Count == 0)
@@ -205,7 +205,7 @@ public sealed class CaseStore(
         // a remark or an event may reveal any step
         return redacted with
         {
-            State = CaseVisibility.Part(redacted.State, found.State.Class, steps),
+            State = CaseVisibility.LimitToSteps(redacted.State, found.State.Class, steps),
             Entries =
             [
                 .. redacted.Entries.Where(entry =>
@@ -224,12 +224,12 @@ public sealed class CaseStore(
     {
         if (ids.Count == 0)
             return ImmutableDictionary<CaseId, CaseState>.Empty;
-        var (visible, known) = await VisibilityAsync(scope, ids, cancel);
+        var (visible, withSecretAccess) = await VisibilityAsync(scope, ids, cancel);
         var states = await StoredCases.ReadAsync(database.Reader(cancel), visible);
         var shown = new Dictionary<CaseId, CaseState>();
         foreach (var (id, state) in states)
             if (
-                CaseVisibility.VisibleState(state, scope, referenceData.Current.Definitions, known.Contains(id)) is
+                CaseVisibility.VisibleState(state, scope, referenceData.Current.Definitions, withSecretAccess.Contains(id)) is
                 { } part
             )
                 shown.Add(id, part);
@@ -275,18 +275,18 @@ public sealed class CaseStore(
         Func<Query[], Task> read
     )
     {
-        if (command.By.Person is not { } person || !command.FitsIn(@case))
+        if (command.By.Person is not { } person || !command.RefersOnlyToItemsIn(@case))
             return null;
         ReadScope Scope() => ReadScope.Create(person, current.Directory, now.Day) with { Now = now };
         // for somebody who is not on the access list, the engine needs to know only that they have no access
         if (@case.Circle is not null)
             return
-                CaseVisibility.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
-                && !command.FitsIn(part)
+                CaseVisibility.VisibleState(@case, Scope(), current.Definitions, seesSecretSteps: true) is { } part
+                && !command.RefersOnlyToItemsIn(part)
                 ? part
                 : null;
         var visibleCase = Redaction.ApplyFor(@case, Redaction.VersionsOf(@case, current.Definitions), person);
-        if (command.FitsIn(visibleCase))
+        if (command.RefersOnlyToItemsIn(visibleCase))
             return null;
         if (command.By.IsUnconfirmed)
             return visibleCase;
@@ -360,9 +360,9 @@ public sealed class CaseStore(
             rows = rows.Where(AccessFilter.Within<CaseRow>(path, row => row.UnitPath));
         }
         rows =
-            isOfWholeProvince && await IndexedAsync(filter) is { } indexed
-                ? await rows.BeginningAmongAsync(db, scope, filter.Search.Words, indexed)
-                : await rows.BeginningAsync(db, scope, filter.Search.Words, isOfWholeProvince);
+            isOfWholeProvince && await FindIndexedCandidatesAsync(filter) is { } indexed
+                ? await rows.WithWordPrefixesAmongAsync(db, scope, filter.Search.Words, indexed)
+                : await rows.WithWordPrefixesAsync(db, scope, filter.Search.Words, isOfWholeProvince);
         rows = await rows.MatchingAsync(db, scope, filter.Query);
         if (Cursor.ReadNumberAndText(filter.Cursor) is var (opened, number))
         {
@@ -374,7 +374,7 @@ public sealed class CaseStore(
             );
 #pragma warning restore CA1309
         }
-        var size = Cursor.Size(filter.Size);
+        var size = Cursor.ClampSize(filter.Size);
         if (
             db is PostgresDb
             && isOfWholeProvince
@@ -472,7 +472,7 @@ public sealed class CaseStore(
     }
 
     /// <summary>The ordinary cases whose titles may have the words of a search. Null if the index cannot tell.</summary>
-    private async Task<CaseId[]?> IndexedAsync(CaseFilter filter)
+    private async Task<CaseId[]?> FindIndexedCandidatesAsync(CaseFilter filter)
     {
         if (filter.Search.Words is not { } words)
             return null;
@@ -494,28 +494,28 @@ public sealed class CaseStore(
             return null;
         var previous = EventChain.Start;
         var count = 0;
-        var broken = (int?)null;
+        var brokenAt = (int?)null;
         await database.ReadAsync(cancel, new Query(ReadChain.With(id), row =>
             {
                 count++;
                 var entry = Entries.WithEvents(row, []);
                 var fits =
-                    entry.Number == count && EventChain.Fits(id, entry, EventChain.PayloadOf(row), row, previous);
-                if (broken is null && !fits)
-                    broken = row.Int(0);
+                    entry.Number == count && EventChain.IsEntryIntact(id, entry, EventChain.PayloadOf(row), row, previous);
+                if (brokenAt is null && !fits)
+                    brokenAt = row.Int(0);
                 previous = row.Bytes(10);
             }));
         // a reader who does not see every entry must not learn how many there are
         return new(
-            broken is null,
+            brokenAt is null,
             visibleCase.Entries.Length,
-            broken is { } at ? visibleCase.Entries.Count(entry => entry.Number < at) + 1 : null
+            brokenAt is { } at ? visibleCase.Entries.Count(entry => entry.Number < at) + 1 : null
         );
     }
 
     private string? PathOf(OrganisationId organisation)
     {
         var directory = referenceData.Current.Directory;
-        return directory.Find(organisation) is null ? null : directory.ReachAt(organisation, clock.Today);
+        return directory.Find(organisation) is null ? null : directory.PathPrefixAt(organisation, clock.Today);
     }
 }

@@ -34,14 +34,14 @@ public sealed record ClosedCases(string Reason, string[] Numbers)
 public sealed class ClosingStore(IDatabase database)
 {
     /// <summary>The code of a closing in the audit log.</summary>
-    public const string Closed = "cases-closed";
+    public const string ClosedActCode = "cases-closed";
 
     private static readonly ManyStatement ReadInScope = new(
         $"select case_id from sub_cases where case_id in ($keys:case) and state <> '{SubCaseRow.Removed}'"
     );
 
     /// <summary>Returns the row to commit together with the cases.</summary>
-    public static async Task<Call> AddingAsync(
+    public static async Task<Call> BuildAddCallAsync(
         ITransaction transaction,
         IAuditAct act,
         Closing closing,
@@ -54,30 +54,30 @@ public sealed class ClosingStore(IDatabase database)
             Reason: closing.Note,
             Detail: JsonSerializer.Serialize(closing.Cases, CaseJson.Options)
         );
-        return await AuditLog.AddingAsync(transaction, closing.At, closing.By, closing.ByName, act, entry, idempotency);
+        return await AuditLog.BuildAddCallsAsync(transaction, closing.At, closing.By, closing.ByName, act, entry, idempotency);
     }
 
     public async Task<Closing?> FindAsync(Guid id)
     {
         await using var db = database.Open();
         var name = id.ToString();
-        var found = await db.AdministrationActs.FirstOrDefaultAsync(row => row.Act == Closed && row.OtherName == name);
+        var found = await db.AdministrationActs.FirstOrDefaultAsync(row => row.Act == ClosedActCode && row.OtherName == name);
         return found is null ? null : Read(found);
     }
 
     /// <summary>Returns the latest closings of a person and of the officers of some organisations.</summary>
     /// <param name="organisations">null: all</param>
-    public async Task<Closing[]> LatestAsync(PersonId person, OrganisationId[]? organisations, int most)
+    public async Task<Closing[]> LatestAsync(PersonId person, OrganisationId[]? organisations, int limit)
     {
         await using var db = database.Open();
-        var rows = db.AdministrationActs.Where(row => row.Act == Closed);
+        var rows = db.AdministrationActs.Where(row => row.Act == ClosedActCode);
         if (organisations is not null)
             rows = rows.Where(row => row.ActedBy == person || organisations.Contains(row.Organisation!.Value));
-        return [.. (await rows.OrderByDescending(row => row.Number).Take(most).ToListAsync()).Select(Read)];
+        return [.. (await rows.OrderByDescending(row => row.Number).Take(limit).ToListAsync()).Select(Read)];
     }
 
     /// <summary>Returns what an earlier request with the same key did, and whether it had the same content.</summary>
-    public async Task<(Closing Closing, bool IsSame)?> AnsweredAsync(Idempotency? request)
+    public async Task<(Closing Closing, bool IsSame)?> FindEarlierRequestAsync(Idempotency? request)
     {
         if (request is null)
             return null;

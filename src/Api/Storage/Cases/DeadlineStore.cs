@@ -51,7 +51,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             var directory = referenceData.Current.Directory;
             if (directory.Find(organisation) is null)
                 return new([], null);
-            var within = AccessFilter.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row =>
+            var within = AccessFilter.Within<CaseRow>(directory.PathPrefixAt(organisation, clock.Today), row =>
                 row.UnitPath
             );
             cases = filter.Itself
@@ -63,7 +63,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             .Deadlines.Where(row =>
                 !row.IsWait
                 && !row.IsReminder
-                && (row.Class < NeedToKnow.From || scope.IsSystem || secretCases.Contains(row.CaseId))
+                && (row.Class < NeedToKnow.LowestRestrictedClass || scope.IsSystem || secretCases.Contains(row.CaseId))
             )
             .Join(cases, row => row.CaseId, row => row.Id, (deadline, @case) => new { deadline, @case });
         // the few cases of a unit are found first, not every deadline of the province
@@ -82,7 +82,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
         );
         if (filter.IsNear)
         {
-            var lastDay = today.AddDays(NearLimitStore.Days);
+            var lastDay = today.AddDays(NearLimitStore.DaysAhead);
             rows = rows.Where(row => row.deadline.Due >= today && row.deadline.Due <= lastDay)
                 .Where(row => row.deadline.Statutory && !row.deadline.Resting && row.@case.Status == CaseStatus.Running)
                 .Where(row => !row.deadline.IsSpan || !automaticSpans.Contains(row.deadline.Of));
@@ -109,7 +109,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
                 )
             );
         }
-        var size = Cursor.Size(filter.Size);
+        var size = Cursor.ClampSize(filter.Size);
         var page = await rows.OrderBy(row => row.deadline.Due)
             .ThenBy(row => row.deadline.CaseId)
             .ThenBy(row => row.deadline.Deadline)

@@ -63,7 +63,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         Stream content,
         string name,
         PersonId by,
-        long largest,
+        long maxSize,
         bool anyType = false,
         CancellationToken cancel = default
     )
@@ -71,8 +71,8 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         var buffer = ArrayPool<byte>.Shared.Rent(PartSize);
         try
         {
-            var read = await ReadPartAsync();
-            if ((FileTypes.Detect(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
+            var bytesRead = await ReadPartAsync();
+            if ((FileTypes.Detect(buffer.AsSpan(0, bytesRead)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
                 return new UploadResult.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
             name = anyType ? FileTypes.CleanName(name) : FileTypes.WithExtension(name, type);
@@ -82,19 +82,19 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             );
             using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
             long size = 0;
-            for (var number = 0; read > 0; number++)
+            for (var number = 0; bytesRead > 0; number++)
             {
-                size += read;
-                var isTooLarge = size > largest;
-                if (isTooLarge || !allowances.TryTake(by, read))
+                size += bytesRead;
+                var isTooLarge = size > maxSize;
+                if (isTooLarge || !allowances.TryTake(by, bytesRead))
                 {
-                    await database.WriteAsync(Dropping(id), cancel);
+                    await database.WriteAsync(BuildDeleteCalls(id), cancel);
                     return isTooLarge ? new UploadResult.TooLarge() : new UploadResult.TooMuch();
                 }
-                hash.AppendData(buffer, 0, read);
-                var part = database.Cipher.Encrypt(buffer[..read]);
+                hash.AppendData(buffer, 0, bytesRead);
+                var part = database.Cipher.Encrypt(buffer[..bytesRead]);
                 await database.WriteAsync([AddPart.With(id, number, part)], cancel);
-                read = await ReadPartAsync();
+                bytesRead = await ReadPartAsync();
             }
             var sha256 = Convert.ToHexStringLower(hash.GetHashAndReset());
             await database.WriteAsync([Finish.With(id, size, sha256)], cancel);
@@ -156,7 +156,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     }
 
     /// <summary>Returns a scan from a register of papers, or the file of a regulation. The caller checks first who may read it.</summary>
-    public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default) =>
+    public async Task<StoredFile?> FindRegisterFileAsync(string id, CancellationToken cancel = default) =>
         await database.OneAsync<StoredFile?>(
             Find.With(id),
             row => new(id, row.DecryptedText(0), row.Long(2), row.Text(3), row.Text(1)),
@@ -192,7 +192,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
 
     /// <summary>Drops an upload that no step has linked.</summary>
     // the row goes first: a file that a step has linked meanwhile keeps its row, and therefore its content
-    public static IReadOnlyList<Call> Dropping(string id) => [Drop.With(id), DropParts.With(id)];
+    public static IReadOnlyList<Call> BuildDeleteCalls(string id) => [Drop.With(id), DropParts.With(id)];
 
     /// <summary>Drops uploads of more than a day ago that no step has linked.</summary>
     public async Task<int> DropOrphansAsync(CancellationToken cancel = default)
@@ -206,7 +206,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                 cancel
             );
             foreach (var id in orphans)
-                await database.WriteAsync(Dropping(id), cancel);
+                await database.WriteAsync(BuildDeleteCalls(id), cancel);
             dropped += orphans.Count;
             if (orphans.Count < 100)
                 return dropped;
@@ -224,10 +224,10 @@ public static class FileTypes
     public const string Any = "application/octet-stream";
 
     /// <summary>Scanners write a few bytes before the PDF header. PDF readers search this many bytes for it.</summary>
-    private const int BeforePdf = 1024;
+    private const int PdfHeaderSearchLength = 1024;
     private const int MaxNameLength = 150;
 
-    private static readonly Dictionary<string, string[]> Endings = new()
+    private static readonly Dictionary<string, string[]> Extensions = new()
     {
         ["application/pdf"] = [".pdf"],
         ["image/png"] = [".png"],
@@ -245,8 +245,8 @@ public static class FileTypes
     public static string WithExtension(string name, string type)
     {
         var clean = CleanName(name);
-        var hasEnding = Endings[type].Any(ending => clean.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
-        return hasEnding ? clean : CleanName(clean + Endings[type][0]);
+        var hasExtension = Extensions[type].Any(extension => clean.EndsWith(extension, StringComparison.OrdinalIgnoreCase));
+        return hasExtension ? clean : CleanName(clean + Extensions[type][0]);
     }
 
     public static string? Detect(ReadOnlySpan<byte> start)
@@ -260,7 +260,7 @@ public static class FileTypes
                 : start.IndexOf("word/"u8) >= 0 ? Docx
                 : start.IndexOf("xl/"u8) >= 0 ? Xlsx
                 : null;
-        return start[..Math.Min(start.Length, BeforePdf)].IndexOf("%PDF-"u8) >= 0 ? "application/pdf" : null;
+        return start[..Math.Min(start.Length, PdfHeaderSearchLength)].IndexOf("%PDF-"u8) >= 0 ? "application/pdf" : null;
     }
 
     /// <summary>Returns the last part of a file name, without the characters that file systems reject.</summary>

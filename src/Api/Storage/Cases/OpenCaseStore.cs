@@ -40,7 +40,7 @@ public sealed class OpenCaseStore(IDatabase database)
     private static readonly Statement CasesBelow = new(
         $"select id from {CaseRows.ForAnybody} c where unit_path >= $1:text and unit_path < $2:text and status in ('running', 'suspended')"
     );
-    private static readonly Statement Every = new(
+    private static readonly Statement ReadAll = new(
         $"select procedure, organisation, subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}"
     );
     private static readonly Statement RunningOfPeriod = new(
@@ -85,7 +85,7 @@ public sealed class OpenCaseStore(IDatabase database)
     /// <summary>Every case, with its version while it runs. For the demo, which plays the officials.</summary>
     public Task<List<KnownCase>> AllIncludingClosedAsync(CancellationToken cancel) =>
         database.ListAsync(
-            Every.With(),
+            ReadAll.With(),
             row => new KnownCase(row.Text(0), row.Organisation(1), row.DecryptedText(2), row.Case(3), row.IntOrNull(4)),
             cancel
         );

@@ -21,19 +21,19 @@ internal static class RestrictedWords
         ReadScope scope,
         string? query
     ) =>
-        rows.JoinAsync(db, scope, query, rows.Matching(query, row => row.Search), words =>
+        rows.AddRestrictedMatchesAsync(db, scope, query, rows.Matching(query, row => row.Search), words =>
             SearchPatterns.Match(query, words)
         );
 
     /// <summary>Keeps the cases in which every word of the query begins a word.</summary>
-    public static Task<IQueryable<CaseRow>> BeginningAsync(
+    public static Task<IQueryable<CaseRow>> WithWordPrefixesAsync(
         this IQueryable<CaseRow> rows,
         ProceduresDb db,
         ReadScope scope,
         string? query,
         bool isOfWholeProvince
     ) =>
-        rows.JoinAsync(db, scope, query, rows.Beginning(query, db, isOfWholeProvince), words =>
+        rows.AddRestrictedMatchesAsync(db, scope, query, rows.WithWordPrefixes(query, db, isOfWholeProvince), words =>
             SearchPatterns.MatchBeginnings(query, words)
         );
 
@@ -41,7 +41,7 @@ internal static class RestrictedWords
     /// Keeps the cases in which every word of the query begins a word. The search index has already narrowed down the
     /// ordinary cases.
     /// </summary>
-    public static async Task<IQueryable<CaseRow>> BeginningAmongAsync(
+    public static async Task<IQueryable<CaseRow>> WithWordPrefixesAmongAsync(
         this IQueryable<CaseRow> rows,
         ProceduresDb db,
         ReadScope scope,
@@ -62,7 +62,7 @@ internal static class RestrictedWords
     }
 
     /// <param name="foundBySql">those of the rows whose stored words match</param>
-    private static async Task<IQueryable<CaseRow>> JoinAsync(
+    private static async Task<IQueryable<CaseRow>> AddRestrictedMatchesAsync(
         this IQueryable<CaseRow> rows,
         ProceduresDb db,
         ReadScope scope,
@@ -81,11 +81,11 @@ internal static class RestrictedWords
 
     private static IQueryable<CaseRow> AccessibleRestrictedCases(ProceduresDb db, ReadScope scope)
     {
-        var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
+        var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.LowestRestrictedClass);
         if (scope.IsSystem)
             return restricted;
-        var circle = AccessFilter.CasesWithAccess(db, scope);
-        return restricted.Where(row => circle.Contains(row.Id));
+        var accessible = AccessFilter.CasesWithAccess(db, scope);
+        return restricted.Where(row => accessible.Contains(row.Id));
     }
 
     private static async Task<CaseId[]> MatchingIdsAsync(

@@ -70,9 +70,9 @@ public sealed class StaleCaseStore(IDatabase database)
 
     /// <summary>Returns the stale cases of a unit and below, the oldest first.</summary>
     /// <param name="procedure">null: all</param>
-    public Task<List<CaseId>> WithinAsync(string path, string? procedure, Staleness staleness, int most) =>
+    public Task<List<CaseId>> WithinAsync(string path, string? procedure, Staleness staleness, int limit) =>
         database.ListAsync(
-            ReadStale.With([.. staleness.Values, path, UnitPaths.EndOf(path), most, procedure ?? ""]),
+            ReadStale.With([.. staleness.Values, path, UnitPaths.EndOf(path), limit, procedure ?? ""]),
             row => row.Case(0)
         );
 
@@ -81,11 +81,11 @@ public sealed class StaleCaseStore(IDatabase database)
         IEnumerable<CaseId> parents,
         string path,
         Staleness staleness,
-        int most
+        int limit
     )
     {
         var found = new List<CaseId>();
-        object[] values = [.. staleness.Values, path, UnitPaths.EndOf(path), most];
+        object[] values = [.. staleness.Values, path, UnitPaths.EndOf(path), limit];
         await database.ReadAllAsync(ReadStaleSubCases.BuildQueries(parents, row => found.Add(row.Case(0)), values));
         return found;
     }
@@ -94,7 +94,7 @@ public sealed class StaleCaseStore(IDatabase database)
         database.ListAsync(ReadProcedures.With(path), row => new OpenProcedure(row.Text(0), row.Text(1)));
 
     /// <summary>Counts the open sub-cases of each of these cases that has some.</summary>
-    public async Task<Dictionary<CaseId, int>> OpenSubCasesAsync(IEnumerable<CaseId> parents)
+    public async Task<Dictionary<CaseId, int>> CountOpenSubCasesAsync(IEnumerable<CaseId> parents)
     {
         var counts = new Dictionary<CaseId, int>();
         await database.ReadAllAsync(
@@ -104,7 +104,7 @@ public sealed class StaleCaseStore(IDatabase database)
     }
 
     /// <summary>Returns those of these cases whose campaign still has cases to open.</summary>
-    public async Task<HashSet<CaseId>> LaunchingAsync(IEnumerable<CaseId> cases)
+    public async Task<HashSet<CaseId>> FilterLaunchingAsync(IEnumerable<CaseId> cases)
     {
         var launching = new HashSet<CaseId>();
         await database.ReadAllAsync(ReadLaunching.BuildQueries(cases, row => launching.Add(row.Case(0))));

@@ -27,11 +27,11 @@ public sealed class SubjectCaseStore(IDatabase database, CaseStore cases)
         );
     }
 
-    private async Task<CaseState[]> ReadAsync(ReadScope scope, Expression<Func<CaseRow, bool>> which)
+    private async Task<CaseState[]> ReadAsync(ReadScope scope, Expression<Func<CaseRow, bool>> filter)
     {
         CaseId[] ids;
         await using (var db = database.Open())
-            ids = await db.CasesVisibleTo(scope).Where(which).Select(row => row.Id).ToArrayAsync();
+            ids = await db.CasesVisibleTo(scope).Where(filter).Select(row => row.Id).ToArrayAsync();
         var states = await cases.StatesAsync(scope, ids);
         return
         [

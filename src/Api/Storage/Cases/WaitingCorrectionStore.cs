@@ -24,7 +24,7 @@ public sealed class WaitingCorrectionStore(IDatabase database)
         database.ListAsync(Read.With(officer), row => row.Case(0));
 
     /// <summary>Returns the rows to write together with the entry.</summary>
-    internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry)
+    internal static IEnumerable<Call> BuildCalls(CaseId @case, CaseEntry entry)
     {
         foreach (var @event in entry.Events)
             if (@event is CorrectionProposed { Correction.Step: var step } proposed)

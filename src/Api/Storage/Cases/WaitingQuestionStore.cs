@@ -62,7 +62,7 @@ public sealed class WaitingQuestionStore(IDatabase database)
         database.WriteAsync([.. questions.Select(question => Drop.With(question.Case, question.Id))]);
 
     /// <summary>Returns the row to write together with the entry, if there is one.</summary>
-    internal static Call? Following(CaseId @case, CaseEntry entry) =>
+    internal static Call? BuildCall(CaseId @case, CaseEntry entry) =>
         entry.Events switch
         {
             [QuestionAsked { Question: var question } asked] => Add.With(

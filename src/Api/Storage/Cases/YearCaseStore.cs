@@ -48,7 +48,7 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
         await using var db = database.Open();
         var first = Instant.StartOf(since);
         // a span that ends automatically, such as a probation, is not a deadline
-        string[] watched = [.. referenceData.Current.Definitions.AutomaticSpans];
+        string[] automaticSpans = [.. referenceData.Current.Definitions.AutomaticSpans];
         var cases = withBelow ? Within(db, scope, path) : Unrestricted(db, scope).Where(row => row.UnitPath == path);
         return await cases
             .Where(row => row.Status != CaseStatus.Withdrawn)
@@ -68,14 +68,14 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
                 Name = row.SubjectName,
                 OpenedAt = row.OpenedAt,
                 MetOn = db
-                    .Meetings.Where(meeting => meeting.CaseId == row.Id && meeting.Class < NeedToKnow.From)
+                    .Meetings.Where(meeting => meeting.CaseId == row.Id && meeting.Class < NeedToKnow.LowestRestrictedClass)
                     .OrderByDescending(meeting => meeting.Entry)
                     .Select(meeting => (DateOnly?)meeting.Day)
                     .FirstOrDefault(),
                 Due = db
-                    .Deadlines.Where(deadline => deadline.CaseId == row.Id && deadline.Class < NeedToKnow.From)
+                    .Deadlines.Where(deadline => deadline.CaseId == row.Id && deadline.Class < NeedToKnow.LowestRestrictedClass)
                     .Where(deadline => !deadline.IsWait && !deadline.IsReminder && !deadline.Resting)
-                    .Where(deadline => !deadline.IsSpan || !watched.Contains(deadline.Of))
+                    .Where(deadline => !deadline.IsSpan || !automaticSpans.Contains(deadline.Of))
                     .OrderBy(deadline => deadline.Due)
                     .Select(deadline => (DateOnly?)deadline.Due)
                     .FirstOrDefault(),

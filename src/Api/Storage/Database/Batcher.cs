@@ -10,7 +10,7 @@ internal sealed class Batcher<TItem, TResult>(TimeSpan longestWait)
     private const int MaxItems = 64;
 
     private readonly Lock gate = new();
-    private Batch? gathering;
+    private Batch? openBatch;
     private Task latest = Task.CompletedTask;
 
     /// <summary>Every caller in a batch gets the result or the exception of that batch.</summary>
@@ -21,12 +21,12 @@ internal sealed class Batcher<TItem, TResult>(TimeSpan longestWait)
         Task previous;
         lock (gate)
         {
-            if (gathering is { Items.Count: < MaxItems })
+            if (openBatch is { Items.Count: < MaxItems })
             {
-                gathering.Items.Add(item);
-                return gathering.Done.Task;
+                openBatch.Items.Add(item);
+                return openBatch.Done.Task;
             }
-            batch = gathering = new Batch([item]);
+            batch = openBatch = new Batch([item]);
             previous = latest;
             latest = batch.Done.Task;
         }
@@ -37,8 +37,8 @@ internal sealed class Batcher<TItem, TResult>(TimeSpan longestWait)
     {
         await previous.WaitAsync(longestWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (gate)
-            if (gathering == batch)
-                gathering = null;
+            if (openBatch == batch)
+                openBatch = null;
 
         try
         {

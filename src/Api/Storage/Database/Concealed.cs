@@ -42,7 +42,7 @@ internal sealed class Concealed(Func<DataCipher, object?> store)
         cipher.IsOn && state == MemberStates.Expelled ? MemberStates.Out : state;
 
     /// <summary>Returns the stored form of a concealed value. Any other value stays as it is.</summary>
-    public static object? Stored(object? value, DataCipher cipher) =>
+    public static object? ToStoredValue(object? value, DataCipher cipher) =>
         value is Concealed concealed ? concealed.For(cipher) : value;
 
     public object? For(DataCipher cipher) => store(cipher);

@@ -55,7 +55,7 @@ public static class Cursor
     }
 
     /// <summary>A page may have fewer rows than were asked for. Its cursor then leads to the others.</summary>
-    public static int Size(int requested) =>
+    public static int ClampSize(int requested) =>
         requested > 0 ? Math.Min(requested, MaxSize) : throw RefusedQueryException.WrongValue("size", $"1–{MaxSize}");
 
     public static RefusedQueryException Invalid() =>

@@ -28,7 +28,7 @@ public interface IDatabase
     /// Runs an act that may answer from the rows of an earlier try, without a commit of its own.
     /// It returns only when those rows are as durable as a commit. A primary can show rows that its standby does not have.
     /// </summary>
-    Task<T> ConfirmedAsync<T>(Func<Task<T>> act) => act();
+    Task<T> RunConfirmedAsync<T>(Func<Task<T>> act) => act();
 
     /// <summary>Returns the state of replication. It takes some seconds if the standby does not answer.</summary>
     Task<Replication> ReplicationAsync() => Task.FromResult(Replication.None);

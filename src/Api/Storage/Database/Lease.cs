@@ -36,7 +36,7 @@ public sealed class Lease<TKey> : IAsyncDisposable
     /// <summary>
     /// Call this before each action that cannot be undone. After a pause of this host, another one may have the row.
     /// </summary>
-    public async Task<bool> HoldsAsync(TKey key)
+    public async Task<bool> IsStillHeldAsync(TKey key)
     {
         await RenewAsync();
         return now() < Until && HasKept(key);

@@ -13,7 +13,7 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
 
     private static readonly int[] Sizes = [1, 10, 50, MaxKeysOfKeptPlan, 200, MaxKeys];
 
-    private Statement[]? ofSize;
+    private Statement[]? statementsBySize;
 
     /// <param name="typedSql">see <see cref="TypedSql"/>: "where id in ($keys:int)"</param>
     public ManyStatement(string typedSql)
@@ -38,11 +38,11 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
             {
                 var at = Array.FindIndex(Sizes, size => size >= chunk.Length);
                 var padded = chunk.Concat(Enumerable.Repeat(chunk[^1], Sizes[at] - chunk.Length));
-                ofSize ??= Array.ConvertAll(Sizes, OfSize);
-                return ofSize[at].With([.. values, .. padded.Cast<object?>()]);
+                statementsBySize ??= Array.ConvertAll(Sizes, BuildForSize);
+                return statementsBySize[at].With([.. values, .. padded.Cast<object?>()]);
             });
 
-    private Statement OfSize(int size)
+    private Statement BuildForSize(int size)
     {
         var keys = string.Join(", ", Enumerable.Range(others.Length + 1, size).Select(number => $"${number}"));
         return new(sql.Replace("$keys", keys, StringComparison.Ordinal), [.. others, .. Enumerable.Repeat(key, size)])

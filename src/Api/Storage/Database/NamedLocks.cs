@@ -5,11 +5,11 @@ namespace Procedures.Api.Storage.Database;
 /// guard. Code that holds a lock must not ask the same instance for a second one. If an unresponsive host loses its
 /// lock, the work's further writes fail.
 /// </summary>
-/// <param name="atOnce">only a few, because each may hold a connection; names that share a semaphore merely wait for each other</param>
+/// <param name="semaphoreCount">only a few, because each may hold a connection; names that share a semaphore merely wait for each other</param>
 [Singleton]
-public sealed class NamedLocks(IDatabase database, int atOnce = 16)
+public sealed class NamedLocks(IDatabase database, int semaphoreCount = 16)
 {
-    private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, atOnce).Select(_ => new SemaphoreSlim(1))];
+    private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, semaphoreCount).Select(_ => new SemaphoreSlim(1))];
 
     public Task<T> WithLockAsync<T>(string name, Func<Task<T>> work) => WithLocksAsync([name], work);
 

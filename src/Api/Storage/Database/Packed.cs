@@ -25,15 +25,15 @@ internal static class Packed
     private static readonly Codec[] Codecs = [new("packed-1"), new("packed-2")];
 
     // one compressor per core, so that threads do not wait for each other; the bag keeps the spare ones of interrupted threads
-    private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
+    private static readonly Compressor?[] PackersByCore = new Compressor?[Environment.ProcessorCount];
     private static readonly ConcurrentBag<Compressor> SparePackers = [];
 
     public static byte[] Pack(string text) => Pack(Encoding.UTF8.GetBytes(text));
 
     public static byte[] Pack(ReadOnlySpan<byte> text)
     {
-        var core = Thread.GetCurrentProcessorId() % OfCore.Length;
-        var packer = Interlocked.Exchange(ref OfCore[core], null)
+        var core = Thread.GetCurrentProcessorId() % PackersByCore.Length;
+        var packer = Interlocked.Exchange(ref PackersByCore[core], null)
             ?? (SparePackers.TryTake(out var idle) ? idle : NewPacker());
         var packed = ArrayPool<byte>.Shared.Rent(1 + Compressor.GetCompressBound(text.Length));
         try
@@ -44,7 +44,7 @@ internal static class Packed
         finally
         {
             ArrayPool<byte>.Shared.Return(packed);
-            if (Interlocked.CompareExchange(ref OfCore[core], packer, null) is not null)
+            if (Interlocked.CompareExchange(ref PackersByCore[core], packer, null) is not null)
                 SparePackers.Add(packer);
         }
     }
@@ -57,7 +57,7 @@ internal static class Packed
         return (
             Codecs.ElementAtOrDefault(packed[0] - 1)
             ?? throw new InvalidDataException($"Unknown compression format {packed[0]}.")
-        ).Open(packed.AsSpan(1));
+        ).Unpack(packed.AsSpan(1));
     }
 
     private static Compressor NewPacker()
@@ -84,7 +84,7 @@ internal static class Packed
 
         public byte[] Dictionary { get; } = Resource(name);
 
-        public ReadOnlySpan<byte> Open(ReadOnlySpan<byte> packed)
+        public ReadOnlySpan<byte> Unpack(ReadOnlySpan<byte> packed)
         {
             if (!unpackers.TryTake(out var unpacker))
             {

@@ -24,40 +24,40 @@ public static partial class PostgresSettings
     private const string NoDetails = "Include Error Detail=false";
 
     // On large tables PostgreSQL overestimates small queries and compiles them each time. That takes far longer than to run them.
-    private const string NoCompiling = "set jit = off";
+    private const string NoJit = "set jit = off";
 
     // Each side drops a connection within half a minute when the other machine is gone. Long statements have no other limit.
-    private const string Probing = "Tcp Keepalive=true;Tcp Keepalive Time=10;Tcp Keepalive Interval=2";
-    private const string ServerProbing =
+    private const string Keepalive = "Tcp Keepalive=true;Tcp Keepalive Time=10;Tcp Keepalive Interval=2";
+    private const string ServerKeepalive =
         "set tcp_keepalives_idle = 10; set tcp_keepalives_interval = 5; set tcp_keepalives_count = 4";
 
     // Only a warning says that a commit has stopped waiting for the standby.
     private const string Warnings = "set client_min_messages = warning";
 
-    private const string SessionSettings = $"{NoCompiling}; {ServerProbing}; {Warnings}";
+    private const string SessionSettings = $"{NoJit}; {ServerKeepalive}; {Warnings}";
 
     // By this name, LockWatch knows which sessions belong to one host.
     private static readonly string Name =
         $"Application Name={Product} {Environment.ProcessId}@{Environment.MachineName}";
 
     public static string ForStore(string connection) =>
-        $"{Pool};{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{Encrypted(connection)};{NoDetails};{Name}";
+        $"{Pool};{NoReset};{NoKerberos};{Prepared};{KeepaliveFor(connection)};{WithEncryption(connection)};{NoDetails};{Name}";
 
     public static string ForScheduler(string connection) =>
-        $"{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{Encrypted(connection)};Minimum Pool Size=0;{SchedulerPool};{Name}";
+        $"{NoReset};{NoKerberos};{Prepared};{KeepaliveFor(connection)};{WithEncryption(connection)};Minimum Pool Size=0;{SchedulerPool};{Name}";
 
     internal static string ForLockWatch(string connection) =>
-        $"{NoReset};{NoKerberos};{Encrypted(connection)};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";
+        $"{NoReset};{NoKerberos};{WithEncryption(connection)};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";
 
     internal static string ForCreation(string connection) =>
-        WithoutTimeout($"{NoKerberos};{Encrypted(connection)};Pooling=false");
+        WithoutTimeout($"{NoKerberos};{WithEncryption(connection)};Pooling=false");
 
     /// <summary>For work whose time grows with the database.</summary>
     public static string WithoutTimeout(string connection) => $"{connection};Command Timeout=0";
 
     /// <summary>Requires TLS towards another machine. Npgsql's default would fall back to plain text.</summary>
     /// <exception cref="ConfigurationFaultException">The string allows plain text towards another machine.</exception>
-    public static string Encrypted(string connection)
+    public static string WithEncryption(string connection)
     {
         if (TryRead(connection) is not { Host: { } hosts } settings)
             return connection;
@@ -93,8 +93,8 @@ public static partial class PostgresSettings
     private static partial Regex NamedSslMode();
 
     /// <summary>A Unix socket rejects TCP options, and the connection would fail.</summary>
-    private static string ProbingOf(string connection) =>
-        SocketFile().IsMatch(connection) ? "Tcp Keepalive=false" : Probing;
+    private static string KeepaliveFor(string connection) =>
+        SocketFile().IsMatch(connection) ? "Tcp Keepalive=false" : Keepalive;
 
     // The string may still be invalid here: start-up reports that later, with a clear message.
     [GeneratedRegex("""(^|;)\s*(Host|Server)\s*=([^;]*,)?\s*["']?[/@]""", RegexOptions.IgnoreCase)]

@@ -39,9 +39,9 @@ internal sealed class PostgresStore : IStore
     private readonly StatementOrder ordinarySteps;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
 
-    /// <summary>Whether the act that runs in <see cref="ConfirmedAsync"/> has committed.</summary>
+    /// <summary>Whether the act that runs in <see cref="RunConfirmedAsync"/> has committed.</summary>
     private readonly AsyncLocal<StrongBox<bool>?> actHasCommitted = new();
-    private long steps;
+    private long committedStepCount;
 
     /// <param name="ordinarySteps">which steps may share a commit; without it, none does</param>
     public PostgresStore(string connectionString, ICommandWatch? watch = null, StatementOrder? ordinarySteps = null)
@@ -70,7 +70,7 @@ internal sealed class PostgresStore : IStore
     public string SkipLocked => " for update skip locked";
 
     // there is no queue here, so every committed step counts: it shares processor and disk with the others
-    public long WaitCount => Interlocked.Read(ref steps);
+    public long WaitCount => Interlocked.Read(ref committedStepCount);
 
     public ProceduresDb Open() => contexts.Value.CreateDbContext().With(Cipher);
 
@@ -102,7 +102,7 @@ internal sealed class PostgresStore : IStore
         return result;
     }
 
-    public async Task<T> ConfirmedAsync<T>(Func<Task<T>> act)
+    public async Task<T> RunConfirmedAsync<T>(Func<Task<T>> act)
     {
         var hasCommitted = new StrongBox<bool>();
         actHasCommitted.Value = hasCommitted;
@@ -257,7 +257,7 @@ internal sealed class PostgresStore : IStore
     // The reader skips statements that return no rows, so the opening calls do not count as queries.
     private async Task ReadAsync(NpgsqlConnection connection, Query[] queries, Call[] first, CancellationToken cancel)
     {
-        await using var batch = Batch(connection, first.Concat(queries.Select(query => query.Call)));
+        await using var batch = BuildBatch(connection, first.Concat(queries.Select(query => query.Call)));
         // a claim writes and commits while it reads
         using var commit = new CommitWatch(connection);
         await using var reader = await batch.ExecuteReaderAsync(cancel);
@@ -295,7 +295,7 @@ internal sealed class PostgresStore : IStore
 
     private async Task<int[]> WriteAsync(NpgsqlConnection connection, IEnumerable<Call> calls, CancellationToken cancel)
     {
-        await using var batch = Batch(connection, calls);
+        await using var batch = BuildBatch(connection, calls);
         if (batch.BatchCommands.Count == 0)
             return [];
         try
@@ -308,16 +308,16 @@ internal sealed class PostgresStore : IStore
         }
         catch (PostgresException e) when (locks.IsLost(e))
         {
-            throw PostgresLocks.Lost();
+            throw PostgresLocks.LockLostException();
         }
-        return [.. OfCalls(batch).Select(command => command.RecordsAffected)];
+        return [.. CommandsWithoutPlanSwitches(batch).Select(command => command.RecordsAffected)];
     }
 
-    private static IEnumerable<NpgsqlBatchCommand> OfCalls(NpgsqlBatch batch) =>
+    private static IEnumerable<NpgsqlBatchCommand> CommandsWithoutPlanSwitches(NpgsqlBatch batch) =>
         batch.BatchCommands.Where<NpgsqlBatchCommand>(command => !KeptPlans.IsSwitch(command.CommandText));
 
     // Without barriers a batch ends in one Sync: the server runs it as one transaction.
-    private NpgsqlBatch Batch(NpgsqlConnection connection, IEnumerable<Call> calls)
+    private NpgsqlBatch BuildBatch(NpgsqlConnection connection, IEnumerable<Call> calls)
     {
         var batch = new NpgsqlBatch(connection);
         foreach (var call in KeptPlans.WithSwitches(calls))
@@ -332,12 +332,12 @@ internal sealed class PostgresStore : IStore
                 if (call.Statement.ListsOf is not null)
                     type |= NpgsqlDbType.Array;
                 else
-                    value = Value(Concealed.Stored(value, Cipher)) ?? DBNull.Value;
+                    value = Value(Concealed.ToStoredValue(value, Cipher)) ?? DBNull.Value;
                 command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type, Value = value });
             }
             batch.BatchCommands.Add(command);
         }
-        watch?.Before(string.Join("; ", OfCalls(batch).Select(command => command.CommandText)));
+        watch?.Before(string.Join("; ", CommandsWithoutPlanSwitches(batch).Select(command => command.CommandText)));
         return batch;
     }
 
@@ -387,7 +387,7 @@ internal sealed class PostgresStore : IStore
         public async Task CommitAsync(IEnumerable<Call> calls)
         {
             if (begin != BeginRepeatable)
-                Interlocked.Increment(ref store.steps);
+                Interlocked.Increment(ref store.committedStepCount);
             HasCommitted =
                 !hasBegun
                 && !store.locks.HoldsLock

@@ -24,5 +24,5 @@ internal static class SearchPatterns
         WordsOf(query).All(word => $" {folded}".Contains($" {word}", StringComparison.Ordinal));
 
     public static IEnumerable<string> WordsOf(string? query) =>
-        Salutation.Without(TextFolding.Fold(query)).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8);
+        Salutation.Strip(TextFolding.Fold(query)).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8);
 }

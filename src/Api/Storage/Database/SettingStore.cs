@@ -14,7 +14,7 @@ public sealed class SettingStore(IDatabase database)
     private static readonly Statement Put = new(
         "insert into settings (name, value) values ($1:text, $2:text) on conflict (name) do update set value = $2"
     );
-    private static readonly Statement PutFirst = new(
+    private static readonly Statement PutIfMissing = new(
         "insert into settings (name, value) values ($1:text, $2:text) on conflict (name) do nothing"
     );
 
@@ -27,19 +27,19 @@ public sealed class SettingStore(IDatabase database)
         (await transaction.ListAsync(Read.With(name), row => row.Text(0))).SingleOrDefault();
 
     public Task SetAsync(string name, string value, CancellationToken cancel = default) =>
-        database.WriteAsync([Setting(name, value)], cancel);
+        database.WriteAsync([BuildSetCall(name, value)], cancel);
 
-    internal static Call Setting(string name, string value) => Put.With(name, value);
+    internal static Call BuildSetCall(string name, string value) => Put.With(name, value);
 
     /// <summary>Returns a call that leaves an existing value as it is.</summary>
-    internal static Call FirstSetting(string name, string value) => PutFirst.With(name, value);
+    internal static Call BuildSetIfMissingCall(string name, string value) => PutIfMissing.With(name, value);
 
     /// <summary>Returns the stored value, or stores a new one. If several hosts race, all get the value of the first.</summary>
     public async Task<string> GetOrAddAsync(string name, Func<string> create, CancellationToken cancel = default)
     {
         if (await GetAsync(name, cancel) is { } existing)
             return existing;
-        await database.WriteAsync([PutFirst.With(name, create())], cancel);
+        await database.WriteAsync([PutIfMissing.With(name, create())], cancel);
         return (await GetAsync(name, cancel))!;
     }
 

@@ -16,7 +16,7 @@ internal sealed class SqliteLog : IDisposable
     private const int RestartPages = 16_000;
 
     // a longer reader, such as a backup, must not block the writer
-    private const int MaxWait = 50;
+    private const int MaxWaitMilliseconds = 50;
 
     private readonly SqliteSession session;
     private readonly AutoResetEvent wakeUp = new(false);
@@ -44,7 +44,7 @@ internal sealed class SqliteLog : IDisposable
         {
             // SQLite refuses a checkpoint while another one runs; if a reader blocks the restart, it is tried again soon
             lock (checkpointLock)
-                pagesSinceRestart = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, MaxWait)
+                pagesSinceRestart = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, MaxWaitMilliseconds)
                     ? 0
                     : RestartPages - CheckpointPages;
             Volatile.Write(ref pagesSinceCheckpoint, 0);

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class SqliteSession : IDisposable
 {
-    private static readonly string[] Names =
+    private static readonly string[] ParameterNames =
     [
         .. Enumerable.Range(1, 2 * ManyStatement.MaxKeys).Select(i => "$" + i.ToString(CultureInfo.InvariantCulture)),
     ];
@@ -27,7 +27,7 @@ internal sealed class SqliteSession : IDisposable
     private const int RowsAtOnce = 25;
 
     private readonly SqliteConnection connection;
-    private readonly Dictionary<Statement, SqliteCommand> prepared = [];
+    private readonly Dictionary<Statement, SqliteCommand> readCommands = [];
     private readonly Dictionary<Statement, Prepared> writes = [];
     private readonly Dictionary<(Statement, int Rows), Prepared> multiRowWrites = [];
     private readonly ICommandWatch? watch;
@@ -96,7 +96,7 @@ internal sealed class SqliteSession : IDisposable
                 continue;
             bound[i] = Unknown;
             Check(
-                SqliteValues.Bind(statement, parameterIndexes[i], Call.Plain(Concealed.Stored(call.Values[i], Cipher)))
+                SqliteValues.Bind(statement, parameterIndexes[i], Call.Plain(Concealed.ToStoredValue(call.Values[i], Cipher)))
             );
             bound[i] = call.Values[i];
         }
@@ -114,7 +114,7 @@ internal sealed class SqliteSession : IDisposable
         var touched = 0;
         var nextOffsets = new int[lists.Length];
         var boundOffsets = new int[lists.Length];
-        Array.Fill(nextOffsets, ValueList.First);
+        Array.Fill(nextOffsets, ValueList.FirstValueOffset);
         var previousRows = 0;
         for (var row = 0; row < count; row += previousRows)
         {
@@ -170,7 +170,7 @@ internal sealed class SqliteSession : IDisposable
         // SQLite numbers parameters in order of appearance, so $2 may come before $1
         return new(
             handle,
-            [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(handle, name))],
+            [.. ParameterNames.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(handle, name))],
             new object?[parameters]
         );
     }
@@ -189,7 +189,7 @@ internal sealed class SqliteSession : IDisposable
     }
 
     /// <summary>Returns how many pages were written to the log since the last call.</summary>
-    public int TakeWritten() =>
+    public int TakePagesWritten() =>
         raw.sqlite3_db_status(connection.Handle, PagesWritten, out var pages, out _, 1) == raw.SQLITE_OK ? pages : 0;
 
     /// <summary>Checkpoints the log: all pages, or as many as other connections allow within that time. The rest stays safe in the log.</summary>
@@ -213,7 +213,7 @@ internal sealed class SqliteSession : IDisposable
 
     public void Dispose()
     {
-        foreach (var command in prepared.Values)
+        foreach (var command in readCommands.Values)
             command.Dispose();
         foreach (var write in writes.Values.Concat(multiRowWrites.Values))
             write.Statement.Dispose();
@@ -222,16 +222,16 @@ internal sealed class SqliteSession : IDisposable
 
     private SqliteCommand Bind(Call call)
     {
-        if (!prepared.TryGetValue(call.Statement, out var command))
+        if (!readCommands.TryGetValue(call.Statement, out var command))
         {
             command = connection.CreateCommand();
             command.CommandText = call.Statement.Sql;
             for (var i = 0; i < call.Statement.Columns.Length; i++)
-                command.Parameters.Add(new SqliteParameter(Names[i], TypeOf(call.Statement.Columns[i])));
-            prepared.Add(call.Statement, command);
+                command.Parameters.Add(new SqliteParameter(ParameterNames[i], TypeOf(call.Statement.Columns[i])));
+            readCommands.Add(call.Statement, command);
         }
         for (var i = 0; i < call.Values.Length; i++)
-            command.Parameters[i].Value = Value(Concealed.Stored(call.Values[i], Cipher));
+            command.Parameters[i].Value = Value(Concealed.ToStoredValue(call.Values[i], Cipher));
         watch?.Before(call.Statement.Sql);
         return command;
     }

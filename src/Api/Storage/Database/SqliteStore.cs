@@ -220,7 +220,7 @@ internal sealed class SqliteStore : IStore
         isDisposed = true;
         if (writer.IsValueCreated)
             await writer.Value.DisposeAsync();
-        CloseIdle();
+        CloseIdleConnections();
         if (hostLock is not null)
             await hostLock.DisposeAsync();
     }
@@ -232,10 +232,10 @@ internal sealed class SqliteStore : IStore
         foreach (var statement in statements)
             await writer.Value.UpdateStatisticsAsync(statement);
         // open connections keep using the statistics that they read first
-        CloseIdle();
+        CloseIdleConnections();
     }
 
-    private void CloseIdle()
+    private void CloseIdleConnections()
     {
         while (readers.TryTake(out var reader))
             reader.Dispose();

@@ -138,7 +138,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             }
             busy = true;
         }
-        WriteWaiting();
+        WriteQueuedBatch();
         HandOverToThread();
         return write.Task;
     }
@@ -161,7 +161,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         {
             wakeUp.WaitOne();
             while (HasMoreWork())
-                WriteWaiting();
+                WriteQueuedBatch();
             lock (gate)
                 if (closed && !busy)
                     return;
@@ -191,7 +191,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
     }
 
     /// <summary>Runs the waiting writes in one commit. Only the thread that has made the writer busy may call this.</summary>
-    private void WriteWaiting()
+    private void WriteQueuedBatch()
     {
         batch.Clear();
         var repeatable = IsNextRepeatable();
@@ -226,7 +226,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         }
         foreach (var write in batch)
             write.Answer();
-        log.AddPages(session.TakeWritten(), session);
+        log.AddPages(session.TakePagesWritten(), session);
     }
 
     /// <param name="isFirst">it is the first write of this transaction, so a full rollback undoes only this write</param>

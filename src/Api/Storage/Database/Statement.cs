@@ -22,11 +22,11 @@ internal enum Column
 /// </summary>
 internal sealed class Statement(string sql, params Column[] columns)
 {
-    private const string Values = "values (";
+    private const string ValuesClauseStart = "values (";
 
     private readonly ConcurrentDictionary<int, Statement> byRowCount = new();
-    private Statement? ofLists,
-        ofNew;
+    private Statement? listStatement,
+        plainInsert;
 
     public Statement(string typedSql)
         : this(TypedSql.WithoutTypes(typedSql), TypedSql.Parameters(typedSql)) { }
@@ -64,20 +64,20 @@ internal sealed class Statement(string sql, params Column[] columns)
 
     /// <summary>Returns this insert for a row that cannot exist yet, without the check for an existing row.</summary>
     public Statement ForNew() =>
-        ofNew
+        plainInsert
         ?? Interlocked.CompareExchange(
-            ref ofNew,
+            ref plainInsert,
             new Statement(Sql[..FindValuesClause().End], Columns) { PutsRow = PutsRow },
             null
         )
-        ?? ofNew;
+        ?? plainInsert;
 
     public Statement ForLists()
     {
-        if (ofLists is not null)
-            return ofLists;
+        if (listStatement is not null)
+            return listStatement;
         var (begin, end) = FindValuesClause();
-        return ofLists = new Statement(
+        return listStatement = new Statement(
             $"{Sql[..begin]}select * from unnest({string.Join(", ", Columns.Select((_, at) => $"${at + 1}"))}){Sql[end..]}",
             Columns
         )
@@ -103,7 +103,7 @@ internal sealed class Statement(string sql, params Column[] columns)
     /// <summary>Finds the "values (…)" clause in the SQL.</summary>
     private (int Begin, int End) FindValuesClause()
     {
-        var begin = Sql.IndexOf(Values, StringComparison.Ordinal);
+        var begin = Sql.IndexOf(ValuesClauseStart, StringComparison.Ordinal);
         return (begin, Sql.IndexOf(')', begin) + 1);
     }
 }

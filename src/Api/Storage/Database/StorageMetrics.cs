@@ -27,7 +27,7 @@ public static class StorageMetrics
         description: "Emails by result: sent, postponed, failed."
     );
 
-    public static void Step(long started) => Steps.Record(Stopwatch.GetElapsedTime(started).TotalSeconds);
+    public static void RecordStep(long started) => Steps.Record(Stopwatch.GetElapsedTime(started).TotalSeconds);
 
     public static void DeadlinesPassed(int count) => Deadlines.Add(count);
 

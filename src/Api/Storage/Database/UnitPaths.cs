@@ -25,7 +25,7 @@ public static class UnitPaths
     /// Returns the path of the unit directly below <paramref name="top"/> that a path passes through. The top's own path is returned
     /// unchanged.
     /// </summary>
-    public static string StepBelow(string top, string path) =>
+    public static string ChildPathTowards(string top, string path) =>
         path.Length > top.Length ? path[..(path.IndexOf('/', top.Length) + 1)] : top;
 
     /// <summary>Returns the first text that sorts after a path and all paths below it: "0" follows "/".</summary>

@@ -12,14 +12,14 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class ValueList(Column column)
 {
     /// <summary>The offset of the first value.</summary>
-    public const int First = 20;
+    public const int FirstValueOffset = 20;
 
     private const int Missing = -1;
     private static readonly int DayZero = new DateOnly(2000, 1, 1).DayNumber;
 
     private byte[] bytes = ArrayPool<byte>.Shared.Rent(4_096);
     private int start,
-        length = First;
+        length = FirstValueOffset;
     private bool hasNulls;
 
     public int Count { get; private set; }
@@ -70,7 +70,7 @@ internal sealed class ValueList(Column column)
         var at = 0;
         foreach (var list in lists)
         {
-            list.WriteHead();
+            list.WriteHeader();
             list.Bytes.CopyTo(all.AsMemory(at));
             ArrayPool<byte>.Shared.Return(list.bytes);
             list.bytes = all;
@@ -113,7 +113,7 @@ internal sealed class ValueList(Column column)
     public static DateOnly DayOf(ReadOnlySpan<byte> value) =>
         DateOnly.FromDayNumber(BinaryPrimitives.ReadInt32BigEndian(value) + DayZero);
 
-    private void WriteHead()
+    private void WriteHeader()
     {
         // the header: one dimension, whether any value is missing, PostgreSQL's type id, the count, the lower bound 1
         ReadOnlySpan<int> head = [1, hasNulls ? 1 : 0, PostgresTypeIdOf(column), Count, 1];

@@ -50,7 +50,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         if (publish && DefinitionChecks.Errors(document, referenceData.CheckFacts()) is { IsEmpty: false } errors)
             throw new DefinitionRefusedException(errors);
         var touched = await database.WriteAsync(
-            [.. Adding(document.ToDefinition(), json, publish), ReferenceDataCache.Invalidating()],
+            [.. BuildAddCalls(document.ToDefinition(), json, publish), ReferenceDataCache.BuildInvalidateCall()],
             cancel
         );
         if (touched[0] == 0)
@@ -60,7 +60,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
     }
 
     /// <summary>Returns the calls that add a version. The first inserts it, and touches no row if it already exists.</summary>
-    private Call[] Adding(Definition definition, string json, bool publish)
+    private Call[] BuildAddCalls(Definition definition, string json, bool publish)
     {
         var now = Instant.From(time.GetUtcNow());
         return
@@ -76,7 +76,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
                 publish ? now : null
             ),
             Supersede.With(definition.VersionId, definition.Id, false),
-            .. publish ? SwitchStore.OfNew(definition) : [],
+            .. publish ? SwitchStore.BuildFirstPublicationCalls(definition) : [],
         ];
     }
 }

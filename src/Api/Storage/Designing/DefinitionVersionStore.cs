@@ -85,20 +85,20 @@ public sealed class DefinitionVersionStore(
     CaseClock clock
 )
 {
-    private const string EarlierColumns =
+    private const string ColumnsWithoutOrigins =
         "version_id, procedure, version, published, name, created_at, revision, saved_at, author_name, published_at, reason, exists (select 1 from publications where publications.version_id = definitions.version_id and undone_at is not null), author is null";
-    private const string Columns = $"{EarlierColumns}, origin, merged_from";
+    private const string Columns = $"{ColumnsWithoutOrigins}, origin, merged_from";
 
     private static readonly Statement ReadAll = new(
         $"select {Columns} from definitions order by procedure, version desc"
     );
     private static readonly Statement ReadAllWithoutOrigins = new(
-        $"select {EarlierColumns}, null, null from definitions order by procedure, version desc"
+        $"select {ColumnsWithoutOrigins}, null, null from definitions order by procedure, version desc"
     );
     private static readonly Statement ReadUnmerged = new(
         "select before_merge from definitions where version_id = $1:text"
     );
-    private static readonly Statement ReadOf = new(
+    private static readonly Statement ReadOfProcedure = new(
         $"select {Columns} from definitions where procedure = $1:text order by version desc"
     );
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1:text");
@@ -136,9 +136,9 @@ public sealed class DefinitionVersionStore(
     );
 
     /// <summary>Returns the call that puts a version into force or out of it, for callers that write more in the same commit.</summary>
-    public static Call Setting(string versionId, bool inForce) => SetPublished.With(versionId, inForce);
+    public static Call BuildSetInForceCall(string versionId, bool inForce) => SetPublished.With(versionId, inForce);
 
-    public static Query InForce(string versionId, Action<bool> found) =>
+    public static Query BuildIsInForceQuery(string versionId, Action<bool> found) =>
         new(ReadPublished.With(versionId), row => found(row.Flag(0)));
 
     public Instant Now => Instant.From(time.GetUtcNow());
@@ -161,7 +161,7 @@ public sealed class DefinitionVersionStore(
 
     /// <summary>The versions of a procedure, the latest first.</summary>
     public Task<ImmutableArray<DefinitionVersion>> ListAsync(string procedure, CancellationToken cancel = default) =>
-        ReadAsync(ReadOf.With(procedure), cancel);
+        ReadAsync(ReadOfProcedure.With(procedure), cancel);
 
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default) =>
         await database.OneAsync(ReadJson.With(versionId), row => row.Text(0), cancel);
@@ -182,17 +182,17 @@ public sealed class DefinitionVersionStore(
     /// Saves a draft over the one that was edited, or as a new version after a published one. The workflow gets the version's id and number.
     /// </summary>
     /// <returns>the version as saved; null when somebody has saved since, or the version seen is not the latest</returns>
-    public async Task<DefinitionVersion?> SaveAsync(DefinitionToSave saving, CancellationToken cancel = default)
+    public async Task<DefinitionVersion?> SaveAsync(DefinitionToSave toSave, CancellationToken cancel = default)
     {
-        var versions = await ListAsync(saving.Procedure, cancel);
+        var versions = await ListAsync(toSave.Procedure, cancel);
         var latest = versions.FirstOrDefault();
-        if (!IsBasedOn(saving, latest))
+        if (!IsBasedOn(toSave, latest))
             return null;
         var (id, number) = latest is { IsDraft: true }
             ? (latest.Id, latest.Version)
             : (NewId(), (latest?.Version ?? 0) + 1);
-        var json = saving.Json(id, number);
-        var origin = saving.Origin ?? new(latest?.Origin);
+        var json = toSave.Json(id, number);
+        var origin = toSave.Origin ?? new(latest?.Origin);
         var unmerged = origin.Before is null ? null : JsonSerializer.Serialize(origin.Before, CaseJson.Options);
         var touched = await database.WriteAsync(
             [
@@ -200,27 +200,27 @@ public sealed class DefinitionVersionStore(
                     ? Update.With(
                         id,
                         latest.Revision,
-                        saving.Name,
+                        toSave.Name,
                         json,
                         Now,
-                        saving.Author,
-                        saving.AuthorName,
-                        saving.Origin is not null,
+                        toSave.Author,
+                        toSave.AuthorName,
+                        toSave.Origin is not null,
                         origin.Shipped,
                         origin.MergedFrom,
                         unmerged
                     )
                     : Insert.With(
                         id,
-                        saving.Procedure,
+                        toSave.Procedure,
                         number,
                         false,
-                        saving.Name,
+                        toSave.Name,
                         json,
                         Now,
                         (latest?.Revision ?? 0) + 1,
-                        saving.Author,
-                        saving.AuthorName,
+                        toSave.Author,
+                        toSave.AuthorName,
                         origin.Shipped,
                         origin.MergedFrom,
                         unmerged
@@ -230,17 +230,17 @@ public sealed class DefinitionVersionStore(
         );
         return touched[0] == 0
             ? null
-            : (await ListAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
+            : (await ListAsync(toSave.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
     }
 
-    private static bool IsBasedOn(DefinitionToSave saving, DefinitionVersion? latest)
+    private static bool IsBasedOn(DefinitionToSave toSave, DefinitionVersion? latest)
     {
         if (latest is null)
-            return saving.Revision is null;
-        if (saving is { BaseVersion: null, Revision: null })
+            return toSave.Revision is null;
+        if (toSave is { BaseVersion: null, Revision: null })
             return false;
-        return (saving.BaseVersion is null || saving.BaseVersion == latest.Id)
-            && (saving.Revision is null || saving.Revision == latest.Revision);
+        return (toSave.BaseVersion is null || toSave.BaseVersion == latest.Id)
+            && (toSave.Revision is null || toSave.Revision == latest.Revision);
     }
 
     /// <summary>New cases begin with this draft from now on; the version before it is retired. <paramref name="otherCalls"/> is written with it.</summary>
@@ -261,8 +261,8 @@ public sealed class DefinitionVersionStore(
             PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName),
             [
                 DefinitionStore.Supersede.With(draft.Id, draft.Procedure, false),
-                FirstDayStore.OfNew(draft.Procedure, draft.Id, clock.Today),
-                .. SwitchStore.OfNew(WorkflowDocument.Parse(json).ToDefinition()),
+                FirstDayStore.BuildFirstPublicationCall(draft.Procedure, draft.Id, clock.Today),
+                .. SwitchStore.BuildFirstPublicationCalls(WorkflowDocument.Parse(json).ToDefinition()),
                 .. otherCalls,
             ]
         );
@@ -289,7 +289,7 @@ public sealed class DefinitionVersionStore(
                 await writeAudit(transaction);
                 if (await transaction.WriteAsync([first]) is [0])
                     return false;
-                await transaction.CommitAsync([.. otherCalls, ReferenceDataCache.Invalidating()]);
+                await transaction.CommitAsync([.. otherCalls, ReferenceDataCache.BuildInvalidateCall()]);
                 return true;
             },
             alone: true
@@ -304,7 +304,7 @@ public sealed class DefinitionVersionStore(
     /// <summary>Deletes a version that is not in force and has no cases.</summary>
     public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default)
     {
-        var touched = await database.WriteAsync([Delete.With(versionId), ReferenceDataCache.Invalidating()], cancel);
+        var touched = await database.WriteAsync([Delete.With(versionId), ReferenceDataCache.BuildInvalidateCall()], cancel);
         await referenceData.RefreshAsync(cancel);
         return touched[0] > 0;
     }

@@ -31,7 +31,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
 
     /// <summary>Counts the running cases of these procedures that the reader may see.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> RunningAsync(
+    public async Task<IReadOnlyDictionary<string, int>> CountRunningAsync(
         ReadScope scope,
         string[] procedures,
         CancellationToken cancel = default
@@ -69,7 +69,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
             join item in db.WorkItems on row.Id equals item.CaseId
             where
                 item.State == WorkItemRow.Open
-                && item.Class < NeedToKnow.From
+                && item.Class < NeedToKnow.LowestRestrictedClass
                 && steps.Contains(row.Procedure + "/" + item.Step)
             select new
             {
@@ -174,7 +174,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
             // the day that selects a rule value may differ from the day from which the deadline is counted
             if (
                 value.Content is DurationRule { ChosenBy: { } field }
-                && (await cases.FindAsync(ReadScope.ForSystem, deadline.row.CaseId, cancel))?.State.LatestDay(field)
+                && (await cases.FindAsync(ReadScope.ForSystem, deadline.row.CaseId, cancel))?.State.LatestDateOf(field)
                     is { } chosen
             )
                 referenceData.Rules.TryAt(rule, chosen, out value, referenceData.Province);

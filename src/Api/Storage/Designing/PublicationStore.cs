@@ -103,18 +103,18 @@ public sealed class PublicationStore(IDatabase database)
             )
         ).ToDictionary();
 
-    public static Call Settling(string procedure, string origin) =>
-        SettingStore.Setting(SettledSetting + procedure, origin);
+    public static Call BuildSettleCall(string procedure, string origin) =>
+        SettingStore.BuildSetCall(SettledSetting + procedure, origin);
 
     /// <summary>The last move to a corrected version in each procedure, unless it was undone.</summary>
     public async Task<IReadOnlyList<CorrectionMove>> CorrectionMovesAsync(CancellationToken cancel = default) =>
         await database.ListAsync(ReadMoves.With(), row => Read<CorrectionMove>(row.Text(0)), cancel);
 
-    public static Call Recording(CorrectionMove move) =>
-        SettingStore.Setting(MovedSetting + move.Procedure, JsonSerializer.Serialize(move, CaseJson.Options));
+    public static Call BuildRecordMoveCall(CorrectionMove move) =>
+        SettingStore.BuildSetCall(MovedSetting + move.Procedure, JsonSerializer.Serialize(move, CaseJson.Options));
 
     /// <summary>Forgets an undone move, so that the administrator is asked about its cases again.</summary>
-    public static Call Forgetting(CorrectionMove move) =>
+    public static Call BuildForgetMoveCall(CorrectionMove move) =>
         ForgetMove.With(MovedSetting + move.Procedure, SettledSetting + move.Procedure);
 
     public async Task<Publication?> LatestAsync(string procedure, CancellationToken cancel = default) =>
@@ -135,7 +135,7 @@ public sealed class PublicationStore(IDatabase database)
             cancel
         );
 
-    public static Call Insert(Publication publication) =>
+    public static Call BuildInsertCall(Publication publication) =>
         InsertRow.With(
             publication.VersionId,
             publication.Procedure,
@@ -150,33 +150,33 @@ public sealed class PublicationStore(IDatabase database)
     public Task RecordStayedAsync(string versionId, IReadOnlyList<StayedCase> stayed) =>
         database.WriteAsync([Stayed.With(versionId, JsonSerializer.Serialize(stayed, CaseJson.Options))]);
 
-    public static Call MarkUndone(string versionId, Instant at) => Undone.With(versionId, at);
+    public static Call BuildMarkUndoneCall(string versionId, Instant at) => Undone.With(versionId, at);
 
     /// <summary>The open cases of a procedure that are on another version than this one.</summary>
     public async Task<IReadOnlyList<OpenCaseRow>> OpenCasesAsync(
         string procedure,
-        string? notOn,
+        string? exceptVersion,
         ReadScope scope,
         CancellationToken cancel = default
     )
     {
         var rows = new List<(CaseId Id, string Version, Confidentiality Class)>();
-        Query Of(CaseStatus status) => new(ReadOpen.With(procedure, status), row =>
+        Query QueryForStatus(CaseStatus status) => new(ReadOpen.With(procedure, status), row =>
             {
-                if (row.Text(1) != notOn)
+                if (row.Text(1) != exceptVersion)
                     rows.Add((row.Case(0), row.Text(1), (Confidentiality)row.Int(2)));
             });
-        await database.ReadAsync(cancel, Of(CaseStatus.Running), Of(CaseStatus.Suspended));
+        await database.ReadAsync(cancel, QueryForStatus(CaseStatus.Running), QueryForStatus(CaseStatus.Suspended));
         if (!rows.Any(row => row.Class.IsNeedToKnow()))
             return [.. rows.Select(row => new OpenCaseRow(row.Id, row.Version, true))];
         await using var db = database.Open();
-        var circle = (await AccessFilter.CasesWithAccess(db, scope).Distinct().ToListAsync(cancel)).ToHashSet();
+        var accessible = (await AccessFilter.CasesWithAccess(db, scope).Distinct().ToListAsync(cancel)).ToHashSet();
         return
         [
             .. rows.Select(row => new OpenCaseRow(
                 row.Id,
                 row.Version,
-                !row.Class.IsNeedToKnow() || circle.Contains(row.Id)
+                !row.Class.IsNeedToKnow() || accessible.Contains(row.Id)
             )),
         ];
     }

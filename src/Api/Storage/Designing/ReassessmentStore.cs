@@ -36,24 +36,24 @@ public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
             .ToListAsync(cancel);
     }
 
-    /// <param name="data">holds the rule values to judge by</param>
+    /// <param name="referenceData">holds the rule values to judge by</param>
     public async IAsyncEnumerable<ReassessedCase> JudgeAsync(
         ReadScope scope,
         IEnumerable<CaseId> candidates,
-        ReferenceData data,
+        ReferenceData referenceData,
         IReadOnlySet<string> rules,
         DateOnly today,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var reassessment = new Reassessment(data.Rules, rules, data.Province);
+        var reassessment = new Reassessment(referenceData.Rules, rules, referenceData.Province);
         foreach (var block in candidates.Chunk(BlockSize))
         {
             var histories = block.ToDictionary(id => id, _ => new List<CaseEntry>());
-            var reading = StoredCases.ReadHistories.BuildQueries(block, row =>
+            var queries = StoredCases.ReadHistories.BuildQueries(block, row =>
                 histories[row.Case(row.LastColumn)].Add(Entries.Read(row))
             );
-            await database.ReadAllAsync(reading, cancel);
+            await database.ReadAllAsync(queries, cancel);
             foreach (var id in block)
             {
                 if (
@@ -72,8 +72,8 @@ public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
         }
 
         ImmutableArray<Reassessed> Judge(CaseState state, IEnumerable<CaseEntry> history) =>
-            data.Definitions.Find(state.DefinitionVersion) is { } definition
-                ? reassessment.Reassess(state, history, definition, data.CalendarOf(state.Organisation, today))
+            referenceData.Definitions.Find(state.DefinitionVersion) is { } definition
+                ? reassessment.Reassess(state, history, definition, referenceData.CalendarOf(state.Organisation, today))
                 : [];
     }
 }

@@ -42,11 +42,11 @@ internal sealed class ReleaseImport(
         await referenceData.RefreshAsync(cancel);
         if (plans.Count == 0)
             return false;
-        Check([.. plans.Select(plan => plan.File).OfType<ShippedWorkflow>()]);
+        ThrowIfInvalid([.. plans.Select(plan => plan.File).OfType<ShippedWorkflow>()]);
         var calls = new List<Call>();
         foreach (var plan in plans)
-            calls.AddRange(await CallsOfAsync(plan, cancel));
-        await database.WriteAsync([.. calls, ReferenceDataCache.Invalidating()], cancel);
+            calls.AddRange(await BuildCallsAsync(plan, cancel));
+        await database.WriteAsync([.. calls, ReferenceDataCache.BuildInvalidateCall()], cancel);
 
         // these need not be parsed again
         var asShipped = plans.Where(plan => plan.ComesIntoForce && NumberOf(plan) == plan.File!.Definition.Version);
@@ -57,7 +57,7 @@ internal sealed class ReleaseImport(
         return true;
     }
 
-    private void Check(ShippedWorkflow[] files)
+    private void ThrowIfInvalid(ShippedWorkflow[] files)
     {
         if (files.Length == 0)
             return;
@@ -78,13 +78,13 @@ internal sealed class ReleaseImport(
         }
     }
 
-    private async Task<List<Call>> CallsOfAsync(ProcedurePlan plan, CancellationToken cancel)
+    private async Task<List<Call>> BuildCallsAsync(ProcedurePlan plan, CancellationToken cancel)
     {
         var (lineage, file, comesIntoForce) = plan;
         var now = versions.Now;
         List<Call> calls = [.. plan.Traced.Select(version => SetOrigin.With(version.Id, version.Origin))];
         foreach (var earlier in plan.Unlisted)
-            calls.Add(ShippedVersionStore.Adding(earlier, (await versions.JsonAsync(earlier.Id, cancel))!));
+            calls.Add(ShippedVersionStore.BuildInsertCall(earlier, (await versions.JsonAsync(earlier.Id, cancel))!));
 
         // renumber the draft, because editors treat the version with the highest number as the draft
         var highest = comesIntoForce ? NumberOf(plan) : HighestPublished(lineage);
@@ -98,7 +98,7 @@ internal sealed class ReleaseImport(
             return calls;
 
         var arrived = file.Definition;
-        calls.Add(ShippedVersionStore.Adding(new(arrived.VersionId, arrived.Id, arrived.Version, now), file.Json));
+        calls.Add(ShippedVersionStore.BuildInsertCall(new(arrived.VersionId, arrived.Id, arrived.Version, now), file.Json));
         if (!comesIntoForce)
             return calls;
         var isRetired = lineage is { InForce: null, LastUsed: not null };
@@ -108,7 +108,7 @@ internal sealed class ReleaseImport(
             .. calls,
             Insert.With(arrived.VersionId, arrived.Id, highest, !isRetired, arrived.Name.Vi, stored, now),
             DefinitionStore.Supersede.With(arrived.VersionId, arrived.Id, false),
-            .. SwitchStore.OfNew(arrived),
+            .. SwitchStore.BuildFirstPublicationCalls(arrived),
         ];
     }
 

@@ -53,7 +53,7 @@ public sealed class ReleasePlanner(
                 [.. stored[procedure]],
                 [.. listed.Where(version => version.Procedure == procedure)]
             );
-            var plan = await TraceAsync(lineage, cancel);
+            var plan = await TraceOriginsAsync(lineage, cancel);
             var file = newFiles.Where(file => file.Definition.Id == procedure).MaxBy(file => file.Definition.Version);
             var comesIntoForce = file is not null && await MayReplaceAsync(plan.Lineage, file.Definition, cancel);
             plans.Add(plan with { File = file, ComesIntoForce = comesIntoForce });
@@ -77,14 +77,14 @@ public sealed class ReleasePlanner(
             return true;
         if (arrived.Version < lineage.Newest?.Version)
             return false;
-        if (lineage.LastUsed is not { IsShipped: false } own)
+        if (lineage.LastUsed is not { IsShipped: false } officeVersion)
             return true;
         // going back to an earlier shipped version is a change too
-        return !lineage.IsBehind(own) && !await HasOwnChangesAsync(own, cancel);
+        return !lineage.IsBehind(officeVersion) && !await HasOwnChangesAsync(officeVersion, cancel);
     }
 
     /// <summary>Earlier programs recorded no origins. A version is taken to come from the earlier shipped one that is most like it.</summary>
-    private async Task<ProcedurePlan> TraceAsync(Lineage lineage, CancellationToken cancel)
+    private async Task<ProcedurePlan> TraceOriginsAsync(Lineage lineage, CancellationToken cancel)
     {
         var shipped = lineage.Versions.Where(version => version.IsShipped).ToArray();
         var traced = new Dictionary<string, DefinitionVersion>();

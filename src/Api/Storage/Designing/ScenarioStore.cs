@@ -9,7 +9,7 @@ public sealed record StoredScenario(string Name, string Json, string? Author, In
 
     public bool IsShipped => Author is null;
 
-    public static bool IsName(string name) =>
+    public static bool IsValidName(string name) =>
         name.Length <= MaxNameLength
         && !name.Contains('/', StringComparison.Ordinal)
         && !string.IsNullOrWhiteSpace(name);

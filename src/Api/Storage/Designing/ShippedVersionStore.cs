@@ -46,6 +46,6 @@ public sealed class ShippedVersionStore(IDatabase database, DefinitionVersionSto
             cancel
         );
 
-    internal static Call Adding(ShippedVersion version, string json) =>
+    internal static Call BuildInsertCall(ShippedVersion version, string json) =>
         Insert.With(version.Id, version.Procedure, version.Version, version.ArrivedAt, Packed.Pack(json));
 }

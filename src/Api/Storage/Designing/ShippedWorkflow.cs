@@ -9,7 +9,7 @@ internal sealed record ShippedWorkflow(string Path, string Json, WorkflowDocumen
     /// <summary>Reads the files whose ids are not known. The others are not parsed, because that would slow every start.</summary>
     public static async Task<List<ShippedWorkflow>> ReadNewAsync(
         string folder,
-        IReadOnlySet<string> known,
+        IReadOnlySet<string> knownIds,
         CancellationToken cancel
     )
     {
@@ -18,17 +18,17 @@ internal sealed record ShippedWorkflow(string Path, string Json, WorkflowDocumen
         foreach (var path in paths.Order(StringComparer.Ordinal))
         {
             var json = await File.ReadAllTextAsync(path, cancel);
-            if (IdOf(json) is { } id && known.Contains(id))
+            if (IdOf(json) is { } id && knownIds.Contains(id))
                 continue;
             var document = WorkflowDocument.Parse(json);
             // earlier releases published a file without an id under the empty id
-            if (document.Json["id"] is null && !known.Contains(""))
+            if (document.Json["id"] is null && !knownIds.Contains(""))
             {
                 document.Json["id"] = $"{document.Json["definitionId"]}-{document.Json["version"] ?? 1}";
                 json = document.Write();
             }
             var definition = document.ToDefinition();
-            if (!known.Contains(definition.VersionId))
+            if (!knownIds.Contains(definition.VersionId))
                 files.Add(new(path, json, document, definition));
         }
         return files;

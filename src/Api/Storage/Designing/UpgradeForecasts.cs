@@ -47,8 +47,8 @@ public sealed class UpgradeForecasts(
         {
             if (
                 lineage.LastUsed is { IsShipped: true }
-                && lineage.LastOwn is { } own
-                && await planner.HasOwnChangesAsync(own, cancel)
+                && lineage.LastOwn is { } officeVersion
+                && await planner.HasOwnChangesAsync(officeVersion, cancel)
             )
                 replaced.Add(lineage.Procedure);
             if (file is null || lineage.LastUsed is not { } current)
@@ -57,8 +57,8 @@ public sealed class UpgradeForecasts(
                 waiting.Add(
                     (lineage.Procedure, await CountConflictsAsync(lineage.Draft ?? current, file, today, cancel))
                 );
-            var known = lineage.OriginOf(current)?.Version ?? 0;
-            if (files.Notes[lineage.Procedure].Any(note => note.Clause is not null && note.Version > known))
+            var originVersion = lineage.OriginOf(current)?.Version ?? 0;
+            if (files.Notes[lineage.Procedure].Any(note => note.Clause is not null && note.Version > originVersion))
                 corrected.Add(
                     (
                         lineage.Procedure,
@@ -72,7 +72,7 @@ public sealed class UpgradeForecasts(
             [.. inForce.Where(lineage => lineage.Draft is not null).Select(lineage => lineage.Procedure)],
             [.. replaced],
             [.. corrected],
-            await OverridesAsync(today, cancel)
+            await FindAffectedOverridesAsync(today, cancel)
         );
     }
 
@@ -90,25 +90,25 @@ public sealed class UpgradeForecasts(
     }
 
     private async Task<int> CountConflictsAsync(
-        DefinitionVersion own,
+        DefinitionVersion officeVersion,
         ShippedWorkflow file,
         DateOnly today,
         CancellationToken cancel
     )
     {
-        var origin = own.Origin is null ? null : await planner.ReadAsync(own.Origin, cancel);
+        var origin = officeVersion.Origin is null ? null : await planner.ReadAsync(officeVersion.Origin, cancel);
         var context = new ChangeContext(files.Shipped.Rules, today, files.Province, Roles.Shipped);
-        return new WorkflowMerge(origin, await planner.ReadAsync(own.Id, cancel), file.Document, context)
+        return new WorkflowMerge(origin, await planner.ReadAsync(officeVersion.Id, cancel), file.Document, context)
             .Conflicts
             .Length;
     }
 
-    private async Task<string[]> OverridesAsync(DateOnly today, CancellationToken cancel)
+    private async Task<string[]> FindAffectedOverridesAsync(DateOnly today, CancellationToken cancel)
     {
         var entries = new List<OverrideEntry>();
-        await database.ReadAsync(cancel, OverrideStore.After(0, entries.Add));
+        await database.ReadAsync(cancel, OverrideStore.BuildEntriesAfterQuery(0, entries.Add));
         var overrides = OverrideSet.Empty.With(entries);
         var items = OverrideKinds.All.SelectMany(kind => OverridableItem.All(kind, files.Shipped, overrides));
-        return [.. items.Where(item => item.ChangedByBoth(today)).Select(item => $"{item.Kind.Id}/{item.Key}")];
+        return [.. items.Where(item => item.HasShippedChangedSinceOverride(today)).Select(item => $"{item.Kind.Id}/{item.Key}")];
     }
 }

@@ -26,7 +26,7 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
     private static readonly Statement ReadOwner = new(
         $"select f.person from {ActiveFeeds} where f.token_hash = $1:text"
     );
-    private static readonly Statement ReadOwn = new($"select 1 from {ActiveFeeds} where f.person = $1:int");
+    private static readonly Statement ReadHasFeed = new($"select 1 from {ActiveFeeds} where f.person = $1:int");
     private static readonly Statement Delete = new("delete from calendar_feeds where person = $1:int");
     private static readonly Statement PutStamp = new(
         "update calendar_feeds set stamp = $3:text where person = $1:int and stamp = $2:text"
@@ -66,19 +66,19 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
         """
     );
 
-    public Task<bool> HasAsync(PersonId person) => database.AnyAsync(ReadOwn.With(person));
+    public Task<bool> HasFeedAsync(PersonId person) => database.AnyAsync(ReadHasFeed.With(person));
 
     public async Task<PersonId?> OwnerAsync(string tokenHash) =>
         (await database.ListAsync(ReadOwner.With(tokenHash), row => row.PersonOrNull(0))).FirstOrDefault();
 
     public Task SetAsync(string userName, string tokenHash) => database.WriteAsync([Put.With(userName, tokenHash)]);
 
-    public Task RevokeAsync(PersonId person) => database.WriteAsync([Revoking(person)]);
+    public Task RevokeAsync(PersonId person) => database.WriteAsync([BuildRevokeCall(person)]);
 
-    public static Call Revoking(PersonId person) => Delete.With(person);
+    public static Call BuildRevokeCall(PersonId person) => Delete.With(person);
 
     /// <summary>Keeps the feed of an account that gets a new stamp.</summary>
-    public static Call Keeping(Account before, Account after) =>
+    public static Call BuildKeepFeedCall(Account before, Account after) =>
         PutStamp.With(before.Person, before.Stamp, after.Stamp);
 
     public async Task<Dictionary<CaseId, EntryStamp>> LatestEntriesAsync(IEnumerable<CaseId> cases)
@@ -107,15 +107,15 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
             var news = entries.SelectMany(entry =>
                 entry.Events.OfType<MeetingCalled>().Select(called => (Entry: entry, Called: called))
             );
-            foreach (var ofStep in news.GroupBy(call => call.Called.Step))
+            foreach (var newsOfStep in news.GroupBy(call => call.Called.Step))
             {
-                var (entry, called) = ofStep.Last();
-                var isOwn =
+                var (entry, called) = newsOfStep.Last();
+                var involvesPerson =
                     called.To.Any(invited => invited.Person == person)
-                    || ofStep.Any(call => call.Entry.Person == person);
+                    || newsOfStep.Any(call => call.Entry.Person == person);
                 var isOrdinary =
-                    definition.Nodes.GetValueOrDefault(ofStep.Key) is HumanStep step && !step.Class.IsNeedToKnow();
-                if (isOwn && isOrdinary && called.News != MeetingNews.CalledOff)
+                    definition.Nodes.GetValueOrDefault(newsOfStep.Key) is HumanStep step && !step.Class.IsNeedToKnow();
+                if (involvesPerson && isOrdinary && called.News != MeetingNews.CalledOff)
                     meetings.Add(new(id, definition.Name, new(entry.Number, entry.At), called));
             }
         }

@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Meetings;
 /// <summary>The months and quarters in which cells must hold a meeting.</summary>
 public static class MeetingPeriods
 {
-    private const string Grace = "recurring.entry-grace";
+    private const string EntryGraceRule = "recurring.entry-grace";
 
     /// <param name="months">1: a month; 3: a quarter</param>
     public static Period GetPeriod(DateOnly start, int months) =>
@@ -22,6 +22,6 @@ public static class MeetingPeriods
     public static bool IsOver(Period period, ReferenceData referenceData, DateOnly today) =>
         referenceData.Calendars.Province.AddWorkingDays(
             period.End,
-            referenceData.Rules.GetValue(Grace, period.End, referenceData.Province).Duration.Duration.Amount
+            referenceData.Rules.GetValue(EntryGraceRule, period.End, referenceData.Province).Duration.Duration.Amount
         ) < today;
 }

@@ -75,16 +75,16 @@ public sealed class MeetingStore(IDatabase database)
     /// Returns the commands that update restricted votes after their sitting has changed. They must not be shown to any
     /// reader.
     /// </summary>
-    /// <param name="was">the sitting's form before the change</param>
-    public async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
+    /// <param name="formBefore">the sitting's form before the change</param>
+    public async Task<List<(CaseId Case, Command Command)>> CommandsForRestrictedVotesAsync(
         Sitting sitting,
         Seat seat,
-        JsonElement was,
-        JsonElement now,
+        JsonElement formBefore,
+        JsonElement formAfter,
         string reason
     )
     {
-        if (!sitting.Step.IsSitting || Value.GetValue(was, MeetingFields.MeetingDate).Day is not { } day)
+        if (!sitting.Step.IsSitting || Value.GetValue(formBefore, MeetingFields.MeetingDate).Day is not { } day)
             return [];
         await using var db = database.Open();
         var recorded = await (
@@ -95,17 +95,17 @@ public sealed class MeetingStore(IDatabase database)
         ).ToListAsync();
         var listed = sitting.Items.Select(item => item.Case).Append(sitting.Case.Id).ToHashSet();
         var others = recorded.Where(row => row.Class.IsNeedToKnow() || !listed.Contains(row.CaseId));
-        Command follow = new FollowSitting(sitting.Case.Id, was, now, reason) { By = Actor.Clock };
-        var waiting = await WithWaitingCountAsync(sitting.Case.Id);
+        Command follow = new FollowSitting(sitting.Case.Id, formBefore, formAfter, reason) { By = Actor.Clock };
+        var waiting = await FindCasesWithUnconfirmedCountAsync(sitting.Case.Id);
         return [.. others.Select(row => row.CaseId).Union(waiting).Select(id => (id, follow))];
     }
 
     /// <summary>Returns the cases whose restricted count of this sitting waits for its second person.</summary>
-    private async Task<IEnumerable<CaseId>> WithWaitingCountAsync(CaseId sitting)
+    private async Task<IEnumerable<CaseId>> FindCasesWithUnconfirmedCountAsync(CaseId sitting)
     {
         await using var db = database.Open();
         var open = await db
-            .WorkItems.Where(item => item.State == WorkItemRow.Open && item.Class >= NeedToKnow.From)
+            .WorkItems.Where(item => item.State == WorkItemRow.Open && item.Class >= NeedToKnow.LowestRestrictedClass)
             .Select(item => item.CaseId)
             .ToListAsync();
         var states = await StoredCases.ReadAsync(database.Reader(default), open);

@@ -67,11 +67,11 @@ public sealed class FrozenPaperStore(IDatabase database)
     public Task<List<(CaseId Case, int Entry)>> WaitingAsync(int count, CancellationToken cancel) =>
         database.ListAsync(ReadWaiting.With(count), row => (row.Case(0), row.Int(1)), cancel);
 
-    public Task DoneAsync(IEnumerable<(CaseId Case, int Entry)> done, CancellationToken cancel) =>
+    public Task DequeueAsync(IEnumerable<(CaseId Case, int Entry)> done, CancellationToken cancel) =>
         database.WriteAsync([.. done.Select(row => Dequeue.With(row.Case, row.Entry))], cancel);
 
     /// <summary>Returns the call to write together with the entry that issues a paper.</summary>
-    internal static Call Enqueuing(CaseId @case, int entry) => Enqueue.With(@case, entry);
+    internal static Call BuildEnqueueCall(CaseId @case, int entry) => Enqueue.With(@case, entry);
 
     /// <summary>Reads a row of <see cref="Columns"/>. Null if it no longer fits its seal.</summary>
     internal static FrozenPaper? ReadIntact(Row row)

@@ -16,10 +16,10 @@ public sealed class ListedCaseStore(IDatabase database)
         where c.procedure = $1:text and c.unit_path >= $2:text and c.unit_path < $3:text and (c.closed_at is null or c.closed_at >= $4:long)
         """;
 
-    private static readonly Statement OfPeriod = new(
+    private static readonly Statement ReadInPeriod = new(
         $"{Candidates} and c.period = $5:text and not exists (select 1 from {CaseRows.ForSystem} p where p.id = c.parent and $2 like p.unit_path || '%')"
     );
-    private static readonly Statement WithoutPeriod = new($"{Candidates} and c.period is null and c.parent is null");
+    private static readonly Statement ReadWithoutPeriod = new($"{Candidates} and c.period is null and c.parent is null");
 
     /// <param name="path">the issuer's place in the tree</param>
     /// <param name="day">the date of the paper</param>
@@ -28,8 +28,8 @@ public sealed class ListedCaseStore(IDatabase database)
         var end = UnitPaths.EndOf(path);
         var since = Instant.StartOf(day);
         var query = period is null
-            ? WithoutPeriod.With(procedure, path, end, since)
-            : OfPeriod.With(procedure, path, end, since, period);
+            ? ReadWithoutPeriod.With(procedure, path, end, since)
+            : ReadInPeriod.With(procedure, path, end, since, period);
         return database.ListAsync(query, row => row.Case(0));
     }
 }

@@ -15,11 +15,11 @@ public sealed class PaperBookStore(IDatabase database)
     );
     private static readonly Statement Any = new("select 1 from paper_books union all select 1 from papers limit 1");
 
-    private static readonly Statement Closed = new(
+    private static readonly Statement ReadClosedAt = new(
         "select closed_at from paper_books where issuer = $1:int and series = $2:text and book = $3:int"
     );
 
-    private static readonly Statement LastDays = new(
+    private static readonly Statement ReadLastDays = new(
         $"""
         select c.definition_version, p.step, max(p.paper_date) from papers p left join {CaseRows.ForAnybody} c on c.id = p.case_id
         where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int
@@ -42,29 +42,29 @@ public sealed class PaperBookStore(IDatabase database)
         DateOnly? term
     )
     {
-        var call = StepStatements.ReadPaperBook.With(issuer, series, PaperBook.ForTerm(on));
+        var call = StepStatements.ReadPaperBook.With(issuer, series, PaperBook.BeginsForTerm(on));
         var latestBook = await read.OneAsync(call, row => row.IntOrNull(0));
-        var book = new PaperBook(issuer, series, PaperBook.On(on, latestBook, term));
-        return (book, await LastAsync(read, book));
+        var book = new PaperBook(issuer, series, PaperBook.BeginsOfBookInUse(on, latestBook, term));
+        return (book, await LastNumberAsync(read, book));
     }
 
-    public static Task<int> LastAsync(Func<Query[], Task> read, PaperBook book) =>
+    public static Task<int> LastNumberAsync(Func<Query[], Task> read, PaperBook book) =>
         read.OneAsync(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row => row.Int(0));
 
     /// <summary>The latest dates of the papers with a lower number, without those of restricted cases.</summary>
     internal static async Task<ImmutableArray<LastPaperDay>> LastDaysAsync(
         Func<Query[], Task> read,
         PaperBook book,
-        int before
+        int beforeSerial
     )
     {
-        var call = LastDays.With(book.Issuer, book.Series, book.Begins, before);
+        var call = ReadLastDays.With(book.Issuer, book.Series, book.Begins, beforeSerial);
         return [.. await read.ListAsync(call, row => new LastPaperDay(row.TextOrNull(0), row.Text(1), row.Day(2)))];
     }
 
     /// <summary>The day on which a book was closed.</summary>
     internal static Task<DateOnly?> ClosedOnAsync(Func<Query[], Task> read, PaperBook book) =>
-        read.OneAsync(Closed.With(book.Issuer, book.Series, book.Begins), row => row.InstantOrNull(0)?.Day);
+        read.OneAsync(ReadClosedAt.With(book.Issuer, book.Series, book.Begins), row => row.InstantOrNull(0)?.Day);
 
-    public static Call Setting(PaperBook book, int last) => Put.With(book.Issuer, book.Series, book.Begins, last);
+    public static Call BuildSetLastNumberCall(PaperBook book, int last) => Put.With(book.Issuer, book.Series, book.Begins, last);
 }

@@ -64,8 +64,8 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
         {
             var added = editions.IsEmpty ? await FindEarlierAsync(cancel) : [];
             added.Add(new(editions.Length + added.Count, name, await StartTimeAsync(cancel)));
-            var packed = SettingStore.FirstSetting(FilesSetting + name, Convert.ToBase64String(Packed.Pack(files)));
-            await database.WriteAsync([packed, .. added.Select(Adding)], cancel);
+            var packed = SettingStore.BuildSetIfMissingCall(FilesSetting + name, Convert.ToBase64String(Packed.Pack(files)));
+            await database.WriteAsync([packed, .. added.Select(BuildAddCall)], cancel);
             editions = await ReadAsync(cancel);
         }
     }
@@ -81,7 +81,7 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     {
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var folder in Folders)
-        foreach (var (name, text) in shipped.Shipped.ReadFolder(folder, ending: ""))
+        foreach (var (name, text) in shipped.Shipped.ReadFolder(folder, extension: ""))
             files[$"{folder}/{name}"] = text;
         return files;
     }
@@ -111,8 +111,8 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
         return [.. read.OrderBy(edition => edition.Number)];
     }
 
-    private static Call Adding(PaperEdition edition) =>
-        SettingStore.FirstSetting(
+    private static Call BuildAddCall(PaperEdition edition) =>
+        SettingStore.BuildSetIfMissingCall(
             FormattableString.Invariant($"{EditionSetting}{edition.Number}"),
             JsonSerializer.Serialize(edition, CaseJson.Options)
         );

@@ -60,11 +60,11 @@ public static class PaperLedgerStore
     public static async Task<PaperLedger> ReadAsync(Func<Query[], Task> read, PaperBook book)
     {
         var numbers = ImmutableArray.CreateBuilder<BookedNumber>();
-        var before = 0;
-        var closed = (DateOnly?)null;
+        var lastNumberEntered = 0;
+        var closedOn = (DateOnly?)null;
         await read([
             new Query(ReadBook.With(book.Issuer, book.Series, book.Begins), row =>
-                (before, closed) = (row.Int(0), row.InstantOrNull(1)?.Day)
+                (lastNumberEntered, closedOn) = (row.Int(0), row.InstantOrNull(1)?.Day)
             ),
             new Query(ReadNumbers.With(book.Issuer, book.Series, book.Begins), row =>
             {
@@ -78,13 +78,13 @@ public static class PaperLedgerStore
                         row.Int(1),
                         StateOf(row.EnumOrNull<PaperState>(2), row.Flag(4), row.TextOrNull(8)),
                         row.Day(3),
-                        isReadable ? new(WordsOf(row.TextOrNull(6), row.TextOrNull(7))) : null,
+                        isReadable ? new(DescribePaper(row.TextOrNull(6), row.TextOrNull(7))) : null,
                         row.DayOrNull(5)
                     )
                 );
             }),
         ]);
-        return new(book, before, closed, numbers.ToImmutable());
+        return new(book, lastNumberEntered, closedOn, numbers.ToImmutable());
     }
 
     public static Task<PaperRow?> FindAsync(Func<Query[], Task> read, PaperBook book, string number) =>
@@ -138,13 +138,13 @@ public static class PaperLedgerStore
         };
 
     /// <summary>Describes a paper by its kind and topic, such as "quyết định kết nạp đảng viên".</summary>
-    private static string WordsOf(string? kind, string? about)
+    private static string DescribePaper(string? kind, string? about)
     {
         var words = JoinWords(kind is { Length: > 0 } ? kind.LowerFirst() : null, about);
         return words.Length > 0 ? words : "văn bản khác";
     }
 
-    public static string SearchOf(PaperRow row) =>
+    public static string SearchTextOf(PaperRow row) =>
         TextFolding.Fold(
             JoinWords(row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark)
         );
@@ -153,7 +153,7 @@ public static class PaperLedgerStore
         string.Join(' ', words.Where(word => !string.IsNullOrEmpty(word)));
 
     /// <summary>Records a number that no case has issued. Any hold on that number is released.</summary>
-    public static IEnumerable<Call> Recording(PaperRow row) =>
+    public static IEnumerable<Call> BuildRecordCalls(PaperRow row) =>
         [
             StepStatements.EndHold.With(row.Issuer, row.Series, row.Book, row.Serial),
             Add.With(
@@ -173,13 +173,13 @@ public static class PaperLedgerStore
                 row.Remark,
                 row.HeldUntil,
                 row.File,
-                SearchOf(row),
+                SearchTextOf(row),
                 row.Entry
             ),
         ];
 
     /// <summary>Updates an existing number. The number itself, its day and its signer never change.</summary>
-    public static Call Changing(PaperRow row) =>
+    public static Call BuildUpdateCall(PaperRow row) =>
         Write.With(
             row.Issuer,
             row.Series,
@@ -193,12 +193,12 @@ public static class PaperLedgerStore
             row.HeldUntil,
             row.RevokedBy,
             row.Revokes,
-            SearchOf(row),
+            SearchTextOf(row),
             row.Entry
         );
 
     /// <summary>Fills in the description of a case's paper, once. What the office has written in the meantime stays.</summary>
-    public static Call Describing(PaperRow row) =>
+    public static Call BuildDescribeCall(PaperRow row) =>
         Describe.With(
             row.Issuer,
             row.Series,
@@ -210,14 +210,14 @@ public static class PaperLedgerStore
             row.Signer,
             row.Recipients,
             row.KeptAt,
-            SearchOf(row)
+            SearchTextOf(row)
         );
 
-    public static Call Attaching(PaperRow row, string file, int entry) =>
+    public static Call BuildAttachCall(PaperRow row, string file, int entry) =>
         Attach.With(row.Issuer, row.Series, row.Book, row.Number, file, entry);
 
-    public static Call Dropping(PaperRow row) => Drop.With(row.Issuer, row.Series, row.Book, row.Number);
+    public static Call BuildDropCall(PaperRow row) => Drop.With(row.Issuer, row.Series, row.Book, row.Number);
 
-    public static Call Closing(PaperBook book, Instant at, string by) =>
+    public static Call BuildCloseCall(PaperBook book, Instant at, string by) =>
         Close.With(book.Issuer, book.Series, book.Begins, at, by);
 }

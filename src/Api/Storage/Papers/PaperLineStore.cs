@@ -82,7 +82,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         (
             await database.ListAsync(
                 ReadTerms.With(issuer),
-                row => (PaperBook.ForTerm(row.Day(0)), row.Text(1)),
+                row => (PaperBook.BeginsForTerm(row.Day(0)), row.Text(1)),
                 cancel
             )
         ).ToDictionary();
@@ -102,15 +102,15 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     }
 
     /// <summary>Returns the latest papers of cases that have no description in the register yet.</summary>
-    /// <param name="below">only those with a smaller number</param>
+    /// <param name="belowSerial">only those with a smaller number</param>
     public async Task<List<UnsummarisedPaper>> UnsummarisedAsync(
         PaperBook book,
-        int below,
+        int belowSerial,
         int count,
         CancellationToken cancel = default
     ) =>
         await database.ListAsync(
-            ReadUnsummarised.With(book.Issuer, book.Series, book.Begins, below, count),
+            ReadUnsummarised.With(book.Issuer, book.Series, book.Begins, belowSerial, count),
             row => new UnsummarisedPaper(
                 book,
                 row.Text(0),
@@ -132,7 +132,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         CancellationToken cancel = default
     )
     {
-        size = Cursor.Size(size);
+        size = Cursor.ClampSize(size);
         var lines = await ReadAsync(
             scope,
             book,
@@ -143,8 +143,8 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
             cancel
         );
         return lines.Length <= size
-            ? (Visible(lines, filter), null)
-            : (Visible(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
+            ? (OmitRestrictedIfFiltered(lines, filter), null)
+            : (OmitRestrictedIfFiltered(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
     }
 
     /// <summary>Returns the whole book. It is read in blocks.</summary>
@@ -160,7 +160,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         while (true)
         {
             var lines = await ReadAsync(scope, book, filter, last, descending, BlockSize, cancel);
-            foreach (var line in Visible(lines, filter))
+            foreach (var line in OmitRestrictedIfFiltered(lines, filter))
                 yield return line;
             if (lines.Length < BlockSize)
                 yield break;
@@ -169,7 +169,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     }
 
     // a filtered list omits restricted lines, because a match would reveal their content
-    private static ImmutableArray<BookLine> Visible(ImmutableArray<BookLine> lines, PaperFilter filter) =>
+    private static ImmutableArray<BookLine> OmitRestrictedIfFiltered(ImmutableArray<BookLine> lines, PaperFilter filter) =>
         filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
 
     private async Task<ImmutableArray<BookLine>> ReadAsync(

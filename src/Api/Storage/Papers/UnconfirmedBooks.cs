@@ -24,18 +24,18 @@ public static class UnconfirmedBooks
     public static async Task<bool> WereAskedAsync(Func<Query[], Task> read) =>
         await read.OneAsync(Read.With(Setting), _ => true);
 
-    public static async Task<bool> ContainsAsync(Func<Query[], Task> read, PaperBook book)
+    public static async Task<bool> IsUnconfirmedAsync(Func<Query[], Task> read, PaperBook book)
     {
-        if (await read.ListAsync(Read.With(SettingOf(book)), row => row.Text(1)) is not [var asked])
+        if (await read.ListAsync(Read.With(SettingOf(book)), row => row.Text(1)) is not [var restoreDay])
             return false;
         // a book that begins after the restore has lost nothing
-        var day = DateOnly.ParseExact(asked, "O", CultureInfo.InvariantCulture);
-        return book.Begins <= (book.IsOfTerm ? PaperBook.ForTerm(day) : day.Year);
+        var day = DateOnly.ParseExact(restoreDay, "O", CultureInfo.InvariantCulture);
+        return book.Begins <= (book.IsOfTerm ? PaperBook.BeginsForTerm(day) : day.Year);
     }
 
     /// <summary>Why the book cannot give a number; null if it can.</summary>
     public static async Task<Refusal?> RefusalOfAsync(Func<Query[], Task> read, PaperBook book) =>
-        await ContainsAsync(read, book)
+        await IsUnconfirmedAsync(read, book)
             ? new(
                 "last-number-unknown",
                 $"Dữ liệu đã được khôi phục từ bản sao lưu, nên chưa rõ số cuối của sổ {book.Series}. Đề nghị người giữ sổ mở Sổ văn bản đi, ghi số cuối đã cấp, rồi làm lại bước này.",
@@ -44,12 +44,12 @@ public static class UnconfirmedBooks
             )
             : null;
 
-    public static Call Confirming(PaperBook book) => SettingStore.Setting(SettingOf(book), "confirmed");
+    public static Call BuildConfirmCall(PaperBook book) => SettingStore.BuildSetCall(SettingOf(book), "confirmed");
 
-    internal static Call Asking(DateOnly day) =>
-        SettingStore.Setting(Setting, day.ToString("O", CultureInfo.InvariantCulture));
+    internal static Call BuildAskCall(DateOnly day) =>
+        SettingStore.BuildSetCall(Setting, day.ToString("O", CultureInfo.InvariantCulture));
 
-    internal static bool Owns(string setting) => setting.StartsWith(Setting, StringComparison.Ordinal);
+    internal static bool IsBookSetting(string setting) => setting.StartsWith(Setting, StringComparison.Ordinal);
 
     private static string SettingOf(PaperBook book) => $"{Setting}/{book.Issuer.Value}/{book.Begins}/{book.Series}";
 }

@@ -66,7 +66,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             cancel
         );
         await database.UpdateStatisticsAsync(cancel);
-        await database.WriteAsync([HeldNumbers.OfAllRecords, ReferenceDataCache.Invalidating()], cancel);
+        await database.WriteAsync([HeldNumbers.FillFromAllRecordsCall, ReferenceDataCache.BuildInvalidateCall()], cancel);
         await referenceData.RefreshAsync(cancel);
     }
 
@@ -172,7 +172,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "join_known",
                 ],
                 [Int, Str, Str, Str, Day, Str, Str, Int, Str, Day, Day, Int, Int],
-                Newest(seed.Members())
+                LatestRecords(seed.Members())
                     .Select(member =>
                         new object?[]
                         {
@@ -207,7 +207,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "host",
                 ],
                 [Int, Int, Day, Day, Long, Str, Str, Day, Str, Int],
-                seed.Members().Select(row => Array.ConvertAll(RegisterRows.MemberCall(row).Values, Stored))
+                seed.Members().Select(row => Array.ConvertAll(RegisterRows.MemberCall(row).Values, ToStoredValue))
             ),
         ];
 
@@ -238,7 +238,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     new object?[]
                     {
                         row.Record.Kind,
-                        Stored(Concealed.PersonOf(row.Record.Kind, row.Member.Id)),
+                        ToStoredValue(Concealed.PersonOf(row.Record.Kind, row.Member.Id)),
                         paths[row.Member.Cell],
                         row.Record.From,
                         row.Record.To,
@@ -246,7 +246,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                         "seed",
                         // without white space, as cases write it, because queries find the keeper of a record by
                         // matching the JSON text
-                        Stored(Concealed.DataOf(row.Record.Kind, JsonSerializer.Serialize(row.Record.Data))),
+                        ToStoredValue(Concealed.DataOf(row.Record.Kind, JsonSerializer.Serialize(row.Record.Data))),
                     }
                 )
             ),
@@ -257,12 +257,12 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             "held_numbers",
             ["kind", "number", "sharer", "person"],
             [Str, Str, Int, Int],
-            Newest(seed.Members())
-                .SelectMany(member => HeldNumbers.Following(null, member))
-                .Select(call => Array.ConvertAll(call.Values, Stored))
+            LatestRecords(seed.Members())
+                .SelectMany(member => HeldNumbers.BuildMemberChangeCalls(null, member))
+                .Select(call => Array.ConvertAll(call.Values, ToStoredValue))
         );
 
-    private object? Stored(object? value) => Concealed.Stored(value, database.Cipher);
+    private object? ToStoredValue(object? value) => Concealed.ToStoredValue(value, database.Cipher);
 
     private static ImportTable AccountTable(RegisterSeed seed) =>
         new(
@@ -273,7 +273,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                 (account, index) =>
                     new object?[]
                     {
-                        AccountStore.Key(account.UserName),
+                        AccountStore.NormalizeUserName(account.UserName),
                         account.PasswordHash,
                         account.Person,
                         true,
@@ -283,7 +283,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
         );
 
     /// <summary>The last row of each person; a person's rows follow each other.</summary>
-    private static IEnumerable<MemberRecord> Newest(IEnumerable<MemberRow> rows)
+    private static IEnumerable<MemberRecord> LatestRecords(IEnumerable<MemberRow> rows)
     {
         MemberRow? last = null;
         foreach (var row in rows)

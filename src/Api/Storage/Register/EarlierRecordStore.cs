@@ -13,11 +13,11 @@ public sealed record StoredRecord(int Subject, RegisterRecord Record, bool IsOfC
 /// </summary>
 public static class EarlierRecordStore
 {
-    private const string Entered = "entered";
-    private const string Seeded = "seed";
+    private const string EnteredCause = "entered";
+    private const string SeededCause = "seed";
 
-    private static readonly ManyStatement OfPeople = ValidRecordsOf("person");
-    private static readonly ManyStatement OfOrganisations = ValidRecordsOf("organisation");
+    private static readonly ManyStatement ReadForPeople = ValidRecordsOf("person");
+    private static readonly ManyStatement ReadForOrganisations = ValidRecordsOf("organisation");
 
     /// <summary>Returns the valid records of a kind, the latest first.</summary>
     public static async Task<List<StoredRecord>> ReadAsync(
@@ -28,7 +28,7 @@ public static class EarlierRecordStore
     )
     {
         var found = new List<StoredRecord>();
-        await read([.. (ofOrganisations ? OfOrganisations : OfPeople).BuildQueries(subjects, Add, kind)]);
+        await read([.. (ofOrganisations ? ReadForOrganisations : ReadForPeople).BuildQueries(subjects, Add, kind)]);
         return found;
 
         void Add(Row row)
@@ -41,7 +41,7 @@ public static class EarlierRecordStore
     /// <param name="record">it replaces the row that has its id, unless that is 0</param>
     /// <param name="path">the path of the organisation, or of the person's cell</param>
     /// <param name="import">the number of the import that contains it; null: it was entered by hand</param>
-    public static Call Adding(
+    public static Call BuildAddCall(
         RegisterRecord record,
         PersonId? person,
         OrganisationId? organisation,
@@ -57,23 +57,23 @@ public static class EarlierRecordStore
             record.From,
             record.To,
             now,
-            import is { } number ? CauseOf(number) : Entered,
+            import is { } number ? CauseOf(number) : EnteredCause,
             record.State,
             record.Id > 0 ? record.Id : null,
             Concealed.DataOf(record.Kind, record.Data.GetRawText())
         );
 
-    internal static string CauseOf(int import) => string.Create(CultureInfo.InvariantCulture, $"{Entered} {import}");
+    internal static string CauseOf(int import) => string.Create(CultureInfo.InvariantCulture, $"{EnteredCause} {import}");
 
     private static bool IsByHand(string cause) =>
-        cause == Seeded || cause.StartsWith(Entered, StringComparison.Ordinal);
+        cause == SeededCause || cause.StartsWith(EnteredCause, StringComparison.Ordinal);
 
-    private static ManyStatement ValidRecordsOf(string subject) =>
+    private static ManyStatement ValidRecordsOf(string subjectColumn) =>
         new(
             $"""
-            select r.{subject}, r.id, r.valid_from, r.valid_to, r.data, r.cause from records r
-            where r.{subject} in ($keys:int) and r.kind = $1:text and (r.state is null or r.state = '{RegisterRecord.UnderReview}')
-            and not exists (select 1 from records n where n.{subject} = r.{subject} and n.kind = $1 and n.replaces = r.id)
+            select r.{subjectColumn}, r.id, r.valid_from, r.valid_to, r.data, r.cause from records r
+            where r.{subjectColumn} in ($keys:int) and r.kind = $1:text and (r.state is null or r.state = '{RegisterRecord.UnderReview}')
+            and not exists (select 1 from records n where n.{subjectColumn} = r.{subjectColumn} and n.kind = $1 and n.replaces = r.id)
             order by r.valid_from desc, r.id desc
             """
         );

@@ -24,7 +24,7 @@ public sealed class FirstLists
     }
 
     /// <summary>
-    /// Returns the record that <see cref="DaysBeforeRegister.Roll"/> takes for a day before the person's history.
+    /// Returns the record that <see cref="DaysBeforeRegister.BuildRollQuery"/> takes for a day before the person's history.
     /// </summary>
     internal MemberRecord? RecordOf(List<MemberRow> history, DateOnly day, OrganisationDirectory directory, Instant now)
     {

@@ -15,7 +15,7 @@ public sealed class KeptRecordStore(IDatabase database)
         DateOnly on,
         Instant now,
         CancellationToken cancel
-    ) => KeptRecordQueries.KeptAsync(database.Reader(cancel), query, on, now);
+    ) => KeptRecordQueries.ReadKeptByAsync(database.Reader(cancel), query, on, now);
 
     /// <summary>The records about an organisation, those below it and their members, that begin on a date or later.</summary>
     public Task<ImmutableArray<KeptRecord>> WithinAsync(

@@ -59,7 +59,7 @@ public sealed class ListedMemberStore(IDatabase database)
 
     /// <summary>Returns the ids of the office's own columns in which some of the people have a value.</summary>
     /// <param name="findPeople">is not called if the office has no such columns</param>
-    public async Task<string[]> OwnDetailsAsync(
+    public async Task<string[]> CustomColumnIdsAsync(
         Func<Task<PersonId[]>> findPeople,
         DateOnly on,
         CancellationToken cancel = default
@@ -80,33 +80,33 @@ public sealed class ListedMemberStore(IDatabase database)
     internal async Task<PersonId[]> MatchingAsync(
         PersonId[] people,
         DetailSearch search,
-        int enough,
+        int maxResults,
         DateOnly on,
         CancellationToken cancel
     )
     {
         var found = new List<PersonId>();
-        foreach (var block in people.Chunk(MaxAtOnce).TakeWhile(_ => found.Count < enough))
+        foreach (var block in people.Chunk(MaxAtOnce).TakeWhile(_ => found.Count < maxResults))
         {
             var records = await RecordsAsync(block, on, [], cancel);
             found.AddRange(
                 block.Where(person => records.TryGetValue(person, out var record) && search.Matches(record.Details))
             );
         }
-        return [.. found.Take(enough)];
+        return [.. found.Take(maxResults)];
     }
 
-    /// <param name="others">queries that share the round trip</param>
+    /// <param name="otherQueries">queries that share the round trip</param>
     private async Task<Dictionary<PersonId, MemberRecord>> RecordsAsync(
         IReadOnlyCollection<PersonId> people,
         DateOnly on,
-        Query[] others,
+        Query[] otherQueries,
         CancellationToken cancel
     )
     {
         var records = new Dictionary<PersonId, MemberRecord>(people.Count);
         var history = new List<MemberRow>();
-        Query[] queries = [.. Histories.BuildQueries(people, AddHistoryRow), .. others];
+        Query[] queries = [.. Histories.BuildQueries(people, AddHistoryRow), .. otherQueries];
         await database.ReadAllAsync(queries, cancel);
         if (history.Count > 0)
             FinishPerson();

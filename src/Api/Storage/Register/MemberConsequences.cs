@@ -13,13 +13,13 @@ namespace Procedures.Api.Storage.Register;
 public static class MemberConsequences
 {
     /// <summary>The prefix of an account's stamp when the end of a membership, not an administrator, has disabled the account.</summary>
-    private const string Ended = "ended-";
+    private const string EndedStampPrefix = "ended-";
 
     private static readonly Statement Disable = new(
         "update accounts set enabled = false, stamp = $2:text where person = $1:int and enabled"
     );
     private static readonly Statement Enable = new(
-        $"update accounts set enabled = true where person = $1:int and stamp like '{Ended}%'"
+        $"update accounts set enabled = true where person = $1:int and stamp like '{EndedStampPrefix}%'"
     );
 
     /// <summary>
@@ -40,14 +40,14 @@ public static class MemberConsequences
         DateOnly today
     )
     {
-        foreach (var call in NamesakeGroups.Following(before, after))
+        foreach (var call in NamesakeGroups.BuildInvalidateCalls(before, after))
             yield return call;
         if (before is null)
             yield break;
         if (DisablesAccount(before, after, directory, today))
-            yield return Disable.With(after.Id, Ended + Credentials.NewStamp());
+            yield return Disable.With(after.Id, EndedStampPrefix + Credentials.NewStamp());
         if (IsGone(before) != IsGone(after))
-            yield return ReroutingStore.Adding(
+            yield return ReroutingStore.BuildAddCall(
                 new(
                     RoutingChangeKind.Presence,
                     null,
@@ -59,10 +59,10 @@ public static class MemberConsequences
             yield return Enable.With(after.Id);
 
         if ((before.State == MemberStates.Deceased) != (after.State == MemberStates.Deceased))
-            yield return ReroutingStore.Adding(new(RoutingChangeKind.Life, null, [after.Id], new("")));
+            yield return ReroutingStore.BuildAddCall(new(RoutingChangeKind.Life, null, [after.Id], new("")));
         var hasLeftCell = before.IsMember && (!after.IsMember || after.Cell != before.Cell);
         if (hasLeftCell && directory.Find(before.Cell) is { Dissolved: null })
-            yield return ReroutingStore.Adding(
+            yield return ReroutingStore.BuildAddCall(
                 new(RoutingChangeKind.Roll, before.Cell, [], new("Danh sách đảng viên của chi bộ đã thay đổi."))
             );
     }

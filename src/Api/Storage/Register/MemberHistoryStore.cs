@@ -7,10 +7,10 @@ namespace Procedures.Api.Storage.Register;
 [Singleton]
 public sealed class MemberHistoryStore(IDatabase database)
 {
-    private const int Page = 1_000;
+    private const int PageSize = 1_000;
 
-    private static readonly Statement ReadEnd = new(
-        $"select max(p.id) from (select id from persons where id > $1:int order by id limit {Page}) p"
+    private static readonly Statement ReadLastIdOfPage = new(
+        $"select max(p.id) from (select id from persons where id > $1:int order by id limit {PageSize}) p"
     );
 
     // reads only each person's organisation and state, nothing else
@@ -24,7 +24,7 @@ public sealed class MemberHistoryStore(IDatabase database)
     {
         var history = new List<MemberRow>();
         var after = 0;
-        while (await database.SingleAsync(ReadEnd.With(after), row => row.IntOrNull(0), cancel) is { } last)
+        while (await database.SingleAsync(ReadLastIdOfPage.With(after), row => row.IntOrNull(0), cancel) is { } last)
         {
             await database.ReadAsync(cancel, new Query(ReadRows.With(after, last), row =>
                 {

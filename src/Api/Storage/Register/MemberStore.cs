@@ -70,9 +70,9 @@ public sealed class MemberStore(
     IDataProtectionProvider? protection = null
 )
 {
-    private static readonly PageCache<(PersonId Person, Instant KnownAt), string> NamesThen = new();
+    private static readonly PageCache<(PersonId Person, Instant KnownAt), string> HistoricalNames = new();
 
-    private static readonly ManyStatement ReadNamesThen = new(
+    private static readonly ManyStatement ReadHistoricalNames = new(
         """
         select p.id, p.name,
             (select r.record from member_rows r where r.person = p.id and r.recorded_at <= $1:long order by r.id + 0 desc limit 1)
@@ -127,17 +127,17 @@ public sealed class MemberStore(
     )
     {
         var loader = new FactLoader(database.Reader(cancel), clock.Now);
-        var roll = await ListedAsync(cell);
+        var roll = await LoadRollAsync(cell);
         foreach (var former in referenceData.Current.Directory.MergedInto(cell, on))
-            roll = RollMember.WithGuestsOf(roll, await ListedAsync(former));
+            roll = RollMember.WithGuestsOf(roll, await LoadRollAsync(former));
         return roll;
 
-        async Task<ImmutableArray<RollMember>> ListedAsync(OrganisationId id) =>
+        async Task<ImmutableArray<RollMember>> LoadRollAsync(OrganisationId id) =>
             (ImmutableArray<RollMember>)(await loader.LoadAsync(new RollFact(id, on)))!;
     }
 
     /// <summary>Returns the day of an organisation's last congress if its election is not ratified yet; otherwise null.</summary>
-    public async Task<DateOnly?> UnratifiedAsync(OrganisationId organisation, CancellationToken cancel = default)
+    public async Task<DateOnly?> UnratifiedCongressDayAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         if (await LastCongressAsync(organisation, cancel) is not { } congress)
             return null;
@@ -175,7 +175,7 @@ public sealed class MemberStore(
             );
 #pragma warning restore CA1309
         }
-        var size = Cursor.Size(filter.Size);
+        var size = Cursor.ClampSize(filter.Size);
         if (filter.Detail is not null)
         {
             var matching = await PeopleAsync(rows, filter.Detail, size + 1, cancel);
@@ -228,7 +228,7 @@ public sealed class MemberStore(
     private async Task<PersonId[]> PeopleAsync(
         IQueryable<PersonRow> rows,
         DetailSearch? search,
-        int enough,
+        int maxResults,
         CancellationToken cancel
     )
     {
@@ -238,7 +238,7 @@ public sealed class MemberStore(
             .ToArrayAsync(cancel);
         return search is null
             ? people
-            : await new ListedMemberStore(database).MatchingAsync(people, search, enough, clock.Today, cancel);
+            : await new ListedMemberStore(database).MatchingAsync(people, search, maxResults, clock.Today, cancel);
     }
 
     /// <summary>Counts the people who match a filter.</summary>
@@ -258,11 +258,11 @@ public sealed class MemberStore(
         MemberFilter filter
     )
     {
-        var rows = Within(db, scope, filter);
+        var rows = FilterByUnitsAndPeople(db, scope, filter);
         var asksForExpelled =
             filter is { State: MemberStates.Expelled or MemberStates.Out } or { State: null, WithExpelled: true };
         if (!db.Cipher.IsOn || !asksForExpelled)
-            return (Named(FilterByState(rows, scope, filter), db, scope, filter), []);
+            return (FilterByName(FilterByState(rows, scope, filter), db, scope, filter), []);
 
         var formerMembers = rows.Where(row => row.State == MemberStates.Out);
         var expelled = await ExpelledAmongAsync(formerMembers.Matching(filter.Query, row => row.Search), scope);
@@ -272,7 +272,7 @@ public sealed class MemberStore(
             MemberStates.Expelled => formerMembers.Where(row => expelled.Contains(row.Id)),
             _ => rows.Where(PersonRow.IsMember).Concat(formerMembers.Where(row => expelled.Contains(row.Id))),
         };
-        return (Named(rows, db, scope, filter), expelled);
+        return (FilterByName(rows, db, scope, filter), expelled);
     }
 
     /// <summary>
@@ -300,7 +300,7 @@ public sealed class MemberStore(
         ];
     }
 
-    private IQueryable<PersonRow> Within(ProceduresDb db, ReadScope scope, MemberFilter filter)
+    private IQueryable<PersonRow> FilterByUnitsAndPeople(ProceduresDb db, ReadScope scope, MemberFilter filter)
     {
         var rows = db.Persons.Where(AccessFilter.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath));
         if (filter.Organisation is { } organisation)
@@ -309,7 +309,7 @@ public sealed class MemberStore(
             rows = directory.Find(organisation) is null
                 ? rows.Where(_ => false)
                 : rows.Where(
-                    AccessFilter.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath)
+                    AccessFilter.Within<PersonRow>(directory.PathPrefixAt(organisation, clock.Today), row => row.UnitPath)
                 );
         }
         if (filter.Cells?.ToArray() is { } cells)
@@ -345,7 +345,7 @@ public sealed class MemberStore(
             var state => rows.Where(row => row.State == state),
         };
 
-    private static IQueryable<PersonRow> Named(
+    private static IQueryable<PersonRow> FilterByName(
         IQueryable<PersonRow> rows,
         ProceduresDb db,
         ReadScope scope,
@@ -381,7 +381,7 @@ public sealed class MemberStore(
     }
 
     /// <summary>Returns the causes in a history that are restricted cases to which the reader has no access.</summary>
-    public async Task<HashSet<string>> RestrictedAsync(
+    public async Task<HashSet<string>> HiddenCausesAsync(
         ReadScope scope,
         IReadOnlyCollection<MemberRow> history,
         CancellationToken cancel = default
@@ -402,7 +402,7 @@ public sealed class MemberStore(
         [
             .. (
                 await db.CasesVisibleTo(ReadScope.ForSystem)
-                    .Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !accessible.Contains(row.Id))
+                    .Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.LowestRestrictedClass && !accessible.Contains(row.Id))
                     .Select(row => row.Id)
                     .ToListAsync(cancel)
             ).SelectMany(id => causes[id]),
@@ -481,16 +481,16 @@ public sealed class MemberStore(
             return await NamesWhereAsync(people, _ => true, cancel);
         var names = new Dictionary<PersonId, string>();
         foreach (var person in people)
-            if (NamesThen.Find((person, then)) is { } cached)
+            if (HistoricalNames.Find((person, then)) is { } cached)
                 names[person] = cached;
-        await database.ReadAllAsync(ReadNamesThen.BuildQueries(people.Except(names.Keys), Add, then), cancel);
+        await database.ReadAllAsync(ReadHistoricalNames.BuildQueries(people.Except(names.Keys), Add, then), cancel);
         return names;
 
         void Add(Row row)
         {
             var name = row.IsNull(2) ? row.Text(1) : MemberJson.Read(row.DecryptedText(2)).Name;
             names[row.Person(0)] = name;
-            NamesThen.Put((row.Person(0), then), name);
+            HistoricalNames.Put((row.Person(0), then), name);
         }
     }
 

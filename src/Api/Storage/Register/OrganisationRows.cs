@@ -39,7 +39,7 @@ internal static class OrganisationRows
     /// <summary>Returns the calls that store a new or existing organisation. Its dated rows are replaced completely.</summary>
     public static IEnumerable<Call> BuildCalls(Organisation organisation) =>
         [
-            .. Undated(organisation),
+            .. BuildUndatedCalls(organisation),
             DropParents.With(organisation.Id),
             .. organisation.Parents.Select(row => AddParent.With(organisation.Id, row.From, row.To, row.Value)),
             DropTypes.With(organisation.Id),
@@ -52,7 +52,7 @@ internal static class OrganisationRows
     /// Returns the calls that store an organisation's main row and its former names. Its previous term is saved before
     /// the row is overwritten.
     /// </summary>
-    public static IEnumerable<Call> Undated(Organisation organisation) =>
+    public static IEnumerable<Call> BuildUndatedCalls(Organisation organisation) =>
         [
             KeepTerm.With(organisation.Id),
             Put.With(ValuesOf(organisation)),

@@ -13,7 +13,7 @@ internal static class OwnDetailsMark
     );
     private static readonly Statement Count = new("select count(*) from settings where name = 'own-details'");
 
-    public static Call Setting() => Put.With();
+    public static Call BuildSetCall() => Put.With();
 
     public static Task<bool> IsSetAsync(IDatabase database, CancellationToken cancel) =>
         database.SingleAsync(Count.With(), row => row.Long(0) > 0, cancel);

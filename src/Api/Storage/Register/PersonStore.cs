@@ -39,12 +39,12 @@ public sealed class PersonStore(IDatabase database)
         var ofCells = cells.Select(cell => new Query(OfCell.With(cell), row => rows.Add(MemberJson.Read(row))));
         await database.ReadAllAsync(ofCells, cancel);
         var found = rows.Select(row => row.Person).ToArray();
-        var single = persons
+        var ofOtherPeople = persons
             .Except(found)
             .Select(person => new Query(StepStatements.ReadHistory.With(person), row =>
                 rows.Add(MemberJson.Read(row))
             ));
-        await database.ReadAllAsync(single, cancel);
+        await database.ReadAllAsync(ofOtherPeople, cancel);
         return [.. rows];
     }
 

@@ -34,12 +34,12 @@ public sealed class ProposalStore(IDatabase database)
         where not exists (select 1 from proposals where person = $4 and organisation = $5 and words = $7 and state = 'open')
         """
     );
-    private static readonly Statement Open = new($"{Columns} where r.state = 'open' order by r.id");
-    private static readonly Statement About = new(
+    private static readonly Statement ReadOpen = new($"{Columns} where r.state = 'open' order by r.id");
+    private static readonly Statement ReadAboutPerson = new(
         $"{Columns} where r.person = $1:int and (r.state = 'open' or r.proposed_by = $2:int) order by r.id desc"
     );
-    private static readonly Statement One = new("select act, organisation from proposals where id = $1:long");
-    private static readonly Statement Proposer = new("select proposed_by from proposals where id = $1:long");
+    private static readonly Statement ReadOne = new("select act, organisation from proposals where id = $1:long");
+    private static readonly Statement ReadProposer = new("select proposed_by from proposals where id = $1:long");
     private static readonly Statement HasAnswer = new("select 1 from proposals where id = $1:long and state <> 'open'");
     private static readonly Statement Answer = new(
         "update proposals set state = $2:text, answered_at = $3:long, answered_by = $4:int, answered_by_name = $5:text, answer = $6:text where id = $1:long and state = 'open'"
@@ -59,14 +59,14 @@ public sealed class ProposalStore(IDatabase database)
         ]);
 
     /// <summary>Returns the open proposals, the oldest first.</summary>
-    public Task<List<StoredProposal>> UnansweredAsync() => database.ListAsync(Open.With(), Read);
+    public Task<List<StoredProposal>> UnansweredAsync() => database.ListAsync(ReadOpen.With(), Read);
 
     /// <summary>Returns the proposals about a person that are open or were made by <paramref name="proposedBy"/>, the latest first.</summary>
     public Task<List<StoredProposal>> AboutAsync(PersonId person, PersonId proposedBy) =>
-        database.ListAsync(About.With(person, proposedBy), Read);
+        database.ListAsync(ReadAboutPerson.With(person, proposedBy), Read);
 
     public async Task<(MemberAct Act, OrganisationId Cell)?> FindAsync(long proposal) =>
-        await database.ListAsync(One.With(proposal), row => (ActOf(row.DecryptedText(0)), row.Organisation(1)))
+        await database.ListAsync(ReadOne.With(proposal), row => (ActOf(row.DecryptedText(0)), row.Organisation(1)))
             is [var found]
             ? found
             : null;
@@ -76,11 +76,11 @@ public sealed class ProposalStore(IDatabase database)
         await database.TryWriteAsync(Answer.With(proposal, "declined", now, by, byName, reason));
 
     public static Task<PersonId> ProposerAsync(ITransaction transaction, long proposal) =>
-        transaction.OneAsync(Proposer.With(proposal), row => row.Person(0));
+        transaction.OneAsync(ReadProposer.With(proposal), row => row.Person(0));
 
-    public static Query ReadingAnswer(long proposal, Action answered) => new(HasAnswer.With(proposal), _ => answered());
+    public static Query BuildHasAnswerQuery(long proposal, Action onAnswered) => new(HasAnswer.With(proposal), _ => onAnswered());
 
-    public static Call Accepting(long proposal, PersonId by, string byName, Instant now) =>
+    public static Call BuildAcceptCall(long proposal, PersonId by, string byName, Instant now) =>
         Answer.With(proposal, "accepted", now, by, byName, null);
 
     private static StoredProposal Read(Row row) =>

@@ -31,10 +31,10 @@ public static class RecordImportStore
         """
     );
 
-    public static Call Adding(RecordImport import) =>
+    public static Call BuildAddCall(RecordImport import) =>
         Add.With(import.Number, import.Kind, import.By, import.At, import.Records);
 
-    public static Call Undoing(int number, int undone) => Undo.With(number, undone);
+    public static Call BuildUndoCall(int number, int undone) => Undo.With(number, undone);
 
     public static Task<RecordImport?> FindAsync(ITransaction transaction, int number) =>
         transaction.OneAsync<RecordImport?>(ReadOne.With(number), Read);

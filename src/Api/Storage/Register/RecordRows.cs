@@ -19,7 +19,7 @@ public static class RecordRows
     private static readonly Statement ReadOfPerson = new(
         "select id, replaces, cause, state from records where person in ($1:int, $2:int)"
     );
-    private static readonly Statement ReadOfPlace = new(
+    private static readonly Statement ReadOfOrganisation = new(
         "select id, replaces, cause, state from records where organisation = $1:int"
     );
 
@@ -38,7 +38,7 @@ public static class RecordRows
     );
 
     /// <summary>Copies a person's valid records to the kept entry, and then annuls them.</summary>
-    public static async Task<List<Call>> JoiningAsync(
+    public static async Task<List<Call>> BuildMergeCallsAsync(
         FactLoader loader,
         PersonId person,
         PersonId survivor,
@@ -54,31 +54,31 @@ public static class RecordRows
             calls.Add(Copy.With(row.Id, survivor, now, cause, Concealed.Alias(survivor)));
             calls.Add(Replace.With(row.Id, now, cause, RegisterRecord.Annulled, row.Id));
         }
-        calls.AddRange(HeldNumbers.FollowingRestoredRecords([person, survivor]));
+        calls.AddRange(HeldNumbers.BuildRestoredRecordCalls([person, survivor]));
         return calls;
     }
 
     /// <summary>Checks whether a person has any valid record.</summary>
-    public static async Task<bool> AnyAsync(FactLoader loader, PersonId person) =>
+    public static async Task<bool> HasValidRecordAsync(FactLoader loader, PersonId person) =>
         Unreplaced(await ListAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
 
     internal static Task<List<RecordLink>> ListAsync(FactLoader loader, PersonId person) =>
         ReadAsync(loader, ReadOfPerson.With(person, Concealed.Alias(person)));
 
     internal static Task<List<RecordLink>> ListAsync(FactLoader loader, OrganisationId organisation) =>
-        ReadAsync(loader, ReadOfPlace.With(organisation));
+        ReadAsync(loader, ReadOfOrganisation.With(organisation));
 
     /// <summary>
     /// Undoes the records that these causes wrote: each is replaced by its predecessor, or annulled. A record that another cause has since
     /// replaced is left alone.
     /// </summary>
-    internal static IEnumerable<Call> Undoing(List<RecordLink> rows, HashSet<string> undone, Instant now, string cause)
+    internal static IEnumerable<Call> BuildUndoCalls(List<RecordLink> rows, HashSet<string> undoneCauses, Instant now, string cause)
     {
         var byId = rows.ToDictionary(row => row.Id);
-        foreach (var row in Unreplaced(rows).Where(row => undone.Contains(row.Cause)))
+        foreach (var row in Unreplaced(rows).Where(row => undoneCauses.Contains(row.Cause)))
         {
             var earlier = row;
-            while (earlier is not null && undone.Contains(earlier.Cause))
+            while (earlier is not null && undoneCauses.Contains(earlier.Cause))
                 earlier = earlier.Replaces is { } replaced ? byId.GetValueOrDefault(replaced) : null;
             yield return earlier is null
                 ? Replace.With(row.Id, now, cause, RegisterRecord.Annulled, row.Id)

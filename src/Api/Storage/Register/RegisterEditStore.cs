@@ -28,7 +28,7 @@ public static class RegisterEditStore
     );
 
     /// <summary>Returns the people in the register who have this name and were born on this day.</summary>
-    public static async Task<List<(PersonId Id, string State)>> FindSameAsync(
+    public static async Task<List<(PersonId Id, string State)>> FindByNameAndBirthAsync(
         ITransaction transaction,
         string name,
         KnownDay born
@@ -39,7 +39,7 @@ public static class RegisterEditStore
             {
                 if (
                     row.DayOrNull(2) is { } first
-                    && MemberActs.IsSame(name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))
+                    && MemberActs.IsSamePerson(name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))
                 )
                     same.Add((row.Person(0), row.Text(4)));
             }));
@@ -62,7 +62,7 @@ public static class RegisterEditStore
         ).Single();
 
     /// <summary>How many members a cell counts on a past day or on any later one.</summary>
-    public static async Task<int> MembersSinceAsync(FactLoader loader, OrganisationId cell, DateOnly day, Instant now)
+    public static async Task<int> CountMembersSinceAsync(FactLoader loader, OrganisationId cell, DateOnly day, Instant now)
     {
         var members = 0;
         foreach (var person in await loader.PeopleAtAsync(cell, day))

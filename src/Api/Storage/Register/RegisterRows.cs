@@ -54,7 +54,7 @@ public static class RegisterRows
 
     public static IEnumerable<Call> BuildCalls(Organisation organisation) =>
         [
-            .. OrganisationRows.Undated(organisation),
+            .. OrganisationRows.BuildUndatedCalls(organisation),
             .. organisation.Parents.Select(row => PutParent.With(organisation.Id, row.From, row.To, row.Value)),
             .. organisation.Types.Select(row => PutType.With(organisation.Id, row.From, row.To, row.Value)),
             .. organisation.Flags.Select(row => PutFlag.With(organisation.Id, row.Value, row.From, row.To)),
@@ -79,20 +79,20 @@ public static class RegisterRows
         if (added.Count == 0)
             return [];
         MemberRow[] all = [.. history, .. added];
-        var today = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
-        List<Call> calls = [.. added.Select(MemberCall), PersonCall(today, directory, now.Day)];
+        var currentRecord = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
+        List<Call> calls = [.. added.Select(MemberCall), PersonCall(currentRecord, directory, now.Day)];
         var before = MemberHistory.AsOf(history, now.Day, now);
-        calls.AddRange(MemberConsequences.BuildCalls(before, today, directory, now.Day));
-        calls.AddRange(HeldNumbers.Following(MemberHistory.Final(history), MemberHistory.Final(all) ?? today));
+        calls.AddRange(MemberConsequences.BuildCalls(before, currentRecord, directory, now.Day));
+        calls.AddRange(HeldNumbers.BuildMemberChangeCalls(MemberHistory.Final(history), MemberHistory.Final(all) ?? currentRecord));
         if (added.Any(row => row.Record.Details.OwnIds.Any()))
-            calls.Add(OwnDetailsMark.Setting());
-        if (before is not null && HasOtherDetails(before, today))
-            calls.Add(ReroutingStore.Adding(new(RoutingChangeKind.Details, null, [today.Id], new(before.Name))));
-        if (directory.NameOf(today.Id) is { } storedName && storedName != today.Name)
+            calls.Add(OwnDetailsMark.BuildSetCall());
+        if (before is not null && HaveDetailsChanged(before, currentRecord))
+            calls.Add(ReroutingStore.BuildAddCall(new(RoutingChangeKind.Details, null, [currentRecord.Id], new(before.Name))));
+        if (directory.NameOf(currentRecord.Id) is { } storedName && storedName != currentRecord.Name)
             calls.AddRange([
-                RenameHolder.With(today.Id, today.Name),
-                RenameSeat.With(today.Id, today.Name),
-                ReferenceDataCache.Invalidating(),
+                RenameHolder.With(currentRecord.Id, currentRecord.Name),
+                RenameSeat.With(currentRecord.Id, currentRecord.Name),
+                ReferenceDataCache.BuildInvalidateCall(),
             ]);
         return calls;
     }
@@ -101,7 +101,7 @@ public static class RegisterRows
     /// Whether a detail that cases copy has changed. Dates that change together with the state are new events, not
     /// corrections.
     /// </summary>
-    private static bool HasOtherDetails(MemberRecord before, MemberRecord after) =>
+    private static bool HaveDetailsChanged(MemberRecord before, MemberRecord after) =>
         before.Name != after.Name
         || before.Born != after.Born
         || (before.IsMember && before.State == after.State && DatesOf(before) != DatesOf(after));
@@ -110,7 +110,7 @@ public static class RegisterRows
         (member.Joined, member.DecisionDate, member.ProbationEnd, member.OfficialDate);
 
     /// <summary>Moves the people who remain on the lists of an ending organisation to its successor.</summary>
-    public static async Task<IReadOnlyList<Call>> FollowingAsync(
+    public static async Task<IReadOnlyList<Call>> BuildMoveToSuccessorCallsAsync(
         FactLoader loader,
         OrganisationId from,
         DateOnly? on,
@@ -129,7 +129,7 @@ public static class RegisterRows
     }
 
     /// <summary>Moves people back from the successor of an organisation that was ended by mistake.</summary>
-    public static async Task<IReadOnlyList<Call>> ReturningAsync(
+    public static async Task<IReadOnlyList<Call>> BuildMoveBackCallsAsync(
         FactLoader loader,
         Organisation ended,
         OrganisationDirectory after,
@@ -147,7 +147,7 @@ public static class RegisterRows
     }
 
     /// <summary>Updates the paths below a moved organisation. Cases, work, deadlines and people follow in the same commit.</summary>
-    public static IEnumerable<Call> Moving(string from, string to) =>
+    public static IEnumerable<Call> BuildMovePathCalls(string from, string to) =>
         from == to ? [] : MovePaths.Select(move => move.With(from, UnitPaths.EndOf(from), to, from.Length + 1));
 
     /// <summary>Returns the cause for rows that are added by hand, from the number of the audit log entry.</summary>
@@ -179,7 +179,7 @@ public static class RegisterRows
             Concealed.Cause(row.Cause),
             Concealed.State(row.Record.State),
             row.Record.VotingFrom,
-            MemberJson.Stored(row.Record),
+            MemberJson.ToConcealed(row.Record),
             row.Record.Host
         );
 

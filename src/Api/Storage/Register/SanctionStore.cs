@@ -16,7 +16,7 @@ public sealed class SanctionStore(IDatabase database)
 {
     private static readonly Statement ReadSanctions = new(
         $"""
-        select r.valid_from, r.data from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $1:day and r.valid_from < $2:day and r.person is not null
+        select r.valid_from, r.data from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.DayIndexFilter} and r.valid_from >= $1:day and r.valid_from < $2:day and r.person is not null
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id)
         """
     );

@@ -42,7 +42,7 @@ public sealed class SharedNumberStore(IDatabase database)
 
     private static SharedNumber HolderOf(Row row) =>
         new(
-            row.Text(0) == HeldNumbers.OfMember ? null : row.Text(0),
+            row.Text(0) == HeldNumbers.MemberKind ? null : row.Text(0),
             $"{row.Text(0)} {row.Text(1)}",
             row.Person(2),
             row.Text(3),

@@ -11,12 +11,12 @@ namespace Procedures.Api.Storage.Register;
 public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referenceData)
 {
     // a path ends with its organisation's id, so only the rows on an outdated path must be searched
-    private static readonly Statement OfCases = PathsIn(CaseRows.ForSystem);
-    private static readonly Statement OfCasesOn = new(
+    private static readonly Statement ReadCasePaths = PathsIn(CaseRows.ForSystem);
+    private static readonly Statement ReadCaseOrganisationsOnPath = new(
         $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1:text"
     );
-    private static readonly Statement OfPersons = PathsIn("persons");
-    private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1:text");
+    private static readonly Statement ReadPersonPaths = PathsIn("persons");
+    private static readonly Statement ReadCellsOnPath = new("select distinct cell from persons where unit_path = $1:text");
     private static readonly Statement MoveCases = new(
         "update cases set unit_path = $2:text where organisation = $1:int and unit_path <> $2"
     );
@@ -30,7 +30,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
         "update persons set unit_path = $2:text where cell = $1:int and unit_path <> $2"
     );
 
-    private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases")
+    private static readonly Statement ReadSubCasePaths = new("select distinct parent, unit_path from sub_cases")
     {
         IsLong = true,
     };
@@ -43,9 +43,9 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
     public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
     {
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
-        var cases = await MovedAsync(OfCases, OfCasesOn);
-        var persons = await MovedAsync(OfPersons, OfPersonsOn);
-        foreach (var moved in cases)
+        var movedWithCases = await FindMovedAsync(ReadCasePaths, ReadCaseOrganisationsOnPath);
+        var movedWithPeople = await FindMovedAsync(ReadPersonPaths, ReadCellsOnPath);
+        foreach (var moved in movedWithCases)
         {
             var path = directory.PathAt(moved, today);
             await database.WriteAsync(
@@ -54,7 +54,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
             );
         }
         await MoveSubCasesAsync(directory, today, cancel);
-        foreach (var moved in persons)
+        foreach (var moved in movedWithPeople)
             await database.WriteAsync(
                 [
                     MovePersons.With(moved, directory.PathAt(moved, today)),
@@ -63,11 +63,11 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
                 cancel
             );
         // the cached counts of ratings contain paths
-        if (persons.Count > 0)
-            await database.WriteAsync([ReferenceDataCache.Invalidating()], cancel);
-        return cases.Union(persons).Count();
+        if (movedWithPeople.Count > 0)
+            await database.WriteAsync([ReferenceDataCache.BuildInvalidateCall()], cancel);
+        return movedWithCases.Union(movedWithPeople).Count();
 
-        async Task<HashSet<OrganisationId>> MovedAsync(Statement readPaths, Statement readOrganisations)
+        async Task<HashSet<OrganisationId>> FindMovedAsync(Statement readPaths, Statement readOrganisations)
         {
             var storedPaths = await database.ListAsync(readPaths.With(), row => row.Text(0), cancel);
             var moved = new HashSet<OrganisationId>();
@@ -100,7 +100,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
     private async Task MoveSubCasesAsync(OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
     {
         var moved = new List<(CaseId Campaign, string From, OrganisationId Organisation)>();
-        await database.ReadAsync(cancel, new Query(OfSubCases.With(), row =>
+        await database.ReadAsync(cancel, new Query(ReadSubCasePaths.With(), row =>
             {
                 var from = row.Text(1);
                 if (

@@ -35,20 +35,20 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
         {
             // a vote on an earlier day reads the first record, so that is the day from which the register changes
             var since = day < firstDay ? firstDay : day;
-            var cells = VoterChanges.InCells(OnRoll(before, day), OnRoll(after, day), day);
+            var cells = VoterChanges.FindAffectedCells(RecordForRoll(before, day), RecordForRoll(after, day), day);
             changes.AddRange(cells.Select(cell => new VoteBaseChange(cell, Bodies.CellMeeting, since)));
             changes.AddRange(
                 from seat in seats
-                where seat.Covers(day) && VoterChanges.InCommittee(seat, InSeat(before, day), InSeat(after, day))
+                where seat.Covers(day) && VoterChanges.AffectsCommittee(seat, RecordForSeat(before, day), RecordForSeat(after, day))
                 select new VoteBaseChange(seat.Organisation, seat.Body, day)
             );
         }
         return Earliest(changes);
 
-        MemberRecord? OnRoll(List<MemberRow> rows, DateOnly day) =>
+        MemberRecord? RecordForRoll(List<MemberRow> rows, DateOnly day) =>
             MemberHistory.AsOf(rows, day, now) ?? firstLists?.RecordOf(rows, day, directory, now);
 
-        MemberRecord? InSeat(List<MemberRow> rows, DateOnly day) => DaysBeforeRegister.KnownOn(rows, day, now);
+        MemberRecord? RecordForSeat(List<MemberRow> rows, DateOnly day) => DaysBeforeRegister.KnownOn(rows, day, now);
     }
 
     /// <summary>
@@ -72,7 +72,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
                 directory.Find(row.Cell)?.Founded,
             }
         );
-        return TurningDays(periods).Union(dates.OfType<DateOnly>());
+        return BoundaryDays(periods).Union(dates.OfType<DateOnly>());
     }
 
     /// <param name="seats">each is new, or replaces the seat that begins on the same day</param>
@@ -87,7 +87,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
                 .. before.SeatsAt(organisation).Where(seat => seat.Body == body && seat.Person == person),
             ];
             BodyMember[] wanted = [.. holding.Reverse().UnionBy(held, seat => seat.From)];
-            var days = TurningDays(held.Concat(wanted).Select(seat => (seat.From, seat.To)))
+            var days = BoundaryDays(held.Concat(wanted).Select(seat => (seat.From, seat.To)))
                 .Where(day => held.Any(seat => seat.Covers(day)) != wanted.Any(seat => seat.Covers(day)));
             changes.AddRange(days.Select(day => new VoteBaseChange(organisation, body, day)));
         }
@@ -106,7 +106,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
             if (before.Find(updated.Id) is not { } old || ReferenceEquals(old, updated))
                 continue;
 
-            var days = TurningDays(PeriodsOf(old).Concat(PeriodsOf(updated)));
+            var days = BoundaryDays(PeriodsOf(old).Concat(PeriodsOf(updated)));
             foreach (var day in days.Where(day => old.Exists(day) || updated.Exists(day)))
             {
                 if (PowersOf(before, old.Id, day) != PowersOf(after, old.Id, day))
@@ -146,7 +146,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
         ];
 
     /// <summary>The days on which a period begins, or no longer holds.</summary>
-    private static IEnumerable<DateOnly> TurningDays(IEnumerable<(DateOnly From, DateOnly? To)> periods) =>
+    private static IEnumerable<DateOnly> BoundaryDays(IEnumerable<(DateOnly From, DateOnly? To)> periods) =>
         periods
             .SelectMany(period => new[] { period.From, period.To < DateOnly.MaxValue ? period.To?.AddDays(1) : null })
             .OfType<DateOnly>()

@@ -32,7 +32,7 @@ public static class VoteBaseStore
         """
     );
 
-    public static IEnumerable<Call> Adding(IEnumerable<VoteBaseChange> changes, Instant now) =>
+    public static IEnumerable<Call> BuildAddCalls(IEnumerable<VoteBaseChange> changes, Instant now) =>
         changes
             .Where(change => change.Body is not null)
             .Select(change => Add.With(change.Organisation, change.Body, change.From, now));
@@ -77,7 +77,7 @@ public static class VoteBaseStore
         {
             var node = definitions.Find(row.Text(0))?.Nodes.GetValueOrDefault(row.Text(1));
             isFound |= GuardedVotes.IsVoteOfCell(node);
-            if (node is HumanStep { CompetentAs: not null } step && WaitingVote.IsAt(step))
+            if (node is HumanStep { CompetentAs: not null } step && WaitingVote.IsCommitteeVote(step))
                 byCompetence.Add((row.Case(2), row.Int(3), step));
         }
     }

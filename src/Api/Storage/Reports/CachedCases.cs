@@ -10,11 +10,11 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
     private static readonly Statement ReadChanged = new($"{Select} and serial > $2:long") { IsLong = true };
     private static readonly ManyStatement ReadOfOrganisations = new($"{Select} and organisation in ($keys:int)");
 
-    private readonly SemaphoreSlim turn = new(1);
+    private readonly SemaphoreSlim cacheLock = new(1);
 
     /// <summary>An array is replaced and never changed, because reports may be reading it.</summary>
     private readonly Dictionary<OrganisationId, ReportedCase[]> byOrganisation = [];
-    private readonly Dictionary<CaseId, OrganisationId> places = [];
+    private readonly Dictionary<CaseId, OrganisationId> organisationByCase = [];
     private long knownSerial;
 
     /// <param name="Case">null if it no longer counts</param>
@@ -27,7 +27,7 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
         CancellationToken cancel
     )
     {
-        await turn.WaitAsync(cancel);
+        await cacheLock.WaitAsync(cancel);
         try
         {
             if (serial > knownSerial && byOrganisation.Count > 0)
@@ -38,11 +38,11 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
         }
         finally
         {
-            turn.Release();
+            cacheLock.Release();
         }
     }
 
-    public void Dispose() => turn.Dispose();
+    public void Dispose() => cacheLock.Dispose();
 
     private async Task LoadAsync(OrganisationId[] organisations, CancellationToken cancel)
     {
@@ -62,11 +62,11 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
     private void Apply(List<StoredCase> changes)
     {
         // a case may have moved to another organisation, so it leaves its former place first
-        var known = changes.Select(change => change.Id).Where(places.ContainsKey).ToHashSet();
-        foreach (var place in known.Select(id => places[id]).Distinct())
+        var known = changes.Select(change => change.Id).Where(organisationByCase.ContainsKey).ToHashSet();
+        foreach (var place in known.Select(id => organisationByCase[id]).Distinct())
             byOrganisation[place] = [.. byOrganisation[place].Where(@case => !known.Contains(@case.Id))];
         foreach (var id in known)
-            places.Remove(id);
+            organisationByCase.Remove(id);
 
         var arriving = changes.Where(change =>
             change.Case is not null && byOrganisation.ContainsKey(change.Organisation)
@@ -75,7 +75,7 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
         {
             byOrganisation[group.Key] = [.. byOrganisation[group.Key], .. group];
             foreach (var @case in group)
-                places[@case.Id] = group.Key;
+                organisationByCase[@case.Id] = group.Key;
         }
     }
 

@@ -81,10 +81,10 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
         foreach (var field in step.Fields)
         {
             // a field that is asked only because of a sanction would reveal the sanction
-            var tellsOfSanction = !ReferenceEquals(SanctionWords.Neutral(field, version), field);
-            var isSecret = step.Class.IsNeedToKnow() || field.Private || field.Identity || tellsOfSanction;
+            var revealsSanction = !ReferenceEquals(SanctionWords.WithNeutralLabel(field, version), field);
+            var isHidden = step.Class.IsNeedToKnow() || field.Private || field.Identity || revealsSanction;
             foreach (var candidate in CandidatesOf(step, field))
-                if (isSecret || candidate.Field.HoldsPrivate())
+                if (isHidden || candidate.Field.HoldsPrivate())
                     hidden.Add(candidate.Path);
                 else
                     shown.Add(candidate);

@@ -67,16 +67,16 @@ public sealed class ReportIndexer(
     };
 
     // the empty row tells other hosts to forget the case
-    private static readonly ManyStatement Empty = new(
+    private static readonly ManyStatement ClearContent = new(
         "update report_cases set serial = $1:long, content = null where case_id in ($keys:case) and content is not null"
     );
 
     /// <summary>Deletes all rows, for a database that no host has open. The next host makes them again.</summary>
-    internal static readonly Call[] Clearing =
+    internal static readonly Call[] ClearCalls =
     [
         new Statement("delete from report_cases") { IsLong = true }.With(),
         new Statement("delete from report_queue") { IsLong = true }.With(),
-        UnreadableCases.Clearing,
+        UnreadableCases.ClearCall,
         SetFormat.With(0),
     ];
 
@@ -87,7 +87,7 @@ public sealed class ReportIndexer(
     }
 
     /// <summary>Whether an entry may change the row of its case.</summary>
-    internal static bool IsConcerned(CaseState? before, CaseState after) =>
+    internal static bool MayChangeRow(CaseState? before, CaseState after) =>
         !after.Class.IsNeedToKnow() || before?.Class.IsNeedToKnow() == false;
 
     public async Task CatchUpAsync(CancellationToken cancel = default)
@@ -146,10 +146,10 @@ public sealed class ReportIndexer(
         CaseId[] cases = [.. block.Select(queued => queued.Case).Distinct()];
         var damaged = new List<CaseId>();
         var reported = await ReadAsync(cases, damaged, cancel);
-        var recording = await unreadable.RecordingAsync(cases, [.. damaged], cancel);
+        var recording = await unreadable.BuildRecordCallsAsync(cases, [.. damaged], cancel);
         var serial = stamp.Serial + 1;
-        var putting = reported.Select(found => Putting(found.Procedure, found.Case, serial));
-        var emptying = Empty.Calls(cases.Except(reported.Select(found => found.Case.Id)), serial);
+        var putting = reported.Select(found => BuildPutCall(found.Procedure, found.Case, serial));
+        var emptying = ClearContent.Calls(cases.Except(reported.Select(found => found.Case.Id)), serial);
         var dequeuing = Dequeue.Calls(block.Select(queued => queued.Id));
         await database.WriteAsync(
             [.. JoinedCalls.Join(putting), .. emptying, .. recording, .. dequeuing, SetSerial.With(serial)],
@@ -158,7 +158,7 @@ public sealed class ReportIndexer(
         return block.Count == BlockSize;
     }
 
-    private Call Putting(string procedure, ReportedCase @case, long serial)
+    private Call BuildPutCall(string procedure, ReportedCase @case, long serial)
     {
         var content = database.Cipher.Encrypt(ReportedCaseFormat.Write(@case));
         return Put.With(@case.Id, procedure, @case.Organisation, serial, content);

@@ -21,7 +21,7 @@ internal static class ReportedCaseFormat
         new ConcurrentDictionary<string, string>().GetAlternateLookup<ReadOnlySpan<char>>();
 
     public static byte[] Write(ReportedCase @case) =>
-        Written(writer =>
+        WriteToBytes(writer =>
         {
             writer.Write(Version);
             writer.Write(@case.Version);
@@ -37,7 +37,7 @@ internal static class ReportedCaseFormat
             foreach (var task in @case.Tasks)
                 Write(writer, task);
             if (!@case.Values.IsEmpty)
-                writer.Write(Packed.Pack(Written(values => Write(values, @case.Values))));
+                writer.Write(Packed.Pack(WriteToBytes(values => Write(values, @case.Values))));
         });
 
     /// <summary>
@@ -66,7 +66,7 @@ internal static class ReportedCaseFormat
         if (packed is null)
             return [];
         var reader = new Reader(Packed.Open(packed));
-        var values = new ReportedValue[reader.Count()];
+        var values = new ReportedValue[reader.VarInt()];
         foreach (ref var value in values.AsSpan())
         {
             var path = reader.Id();
@@ -83,7 +83,7 @@ internal static class ReportedCaseFormat
 
     private static ImmutableArray<StepTime> ReadTasks(ref Reader reader)
     {
-        var tasks = new StepTime[reader.Count()];
+        var tasks = new StepTime[reader.VarInt()];
         foreach (ref var task in tasks.AsSpan())
             task = new(Step: reader.Id(), OpenedOn: reader.Day()!.Value, DoneOn: reader.Day())
             {
@@ -122,7 +122,7 @@ internal static class ReportedCaseFormat
     /// <summary>Zero stands for a missing number.</summary>
     private static void Write(BinaryWriter writer, int? number) => writer.Write7BitEncodedInt(number + 1 ?? 0);
 
-    private static byte[] Written(Action<BinaryWriter> write)
+    private static byte[] WriteToBytes(Action<BinaryWriter> write)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
@@ -147,7 +147,7 @@ internal static class ReportedCaseFormat
         public long Long() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
 
         /// <summary>Seven bits of each byte belong to the number, and the eighth says that another byte follows.</summary>
-        public int Count()
+        public int VarInt()
         {
             var number = 0;
             for (var shift = 0; ; shift += 7)
@@ -159,17 +159,17 @@ internal static class ReportedCaseFormat
             }
         }
 
-        public int? Number() => Count() is not 0 and var stored ? stored - 1 : null;
+        public int? Number() => VarInt() is not 0 and var stored ? stored - 1 : null;
 
         public DateOnly? Day() => Number() is { } number ? DateOnly.FromDayNumber(number) : null;
 
-        public decimal Decimal() => decimal.Parse(Take(Count()), CultureInfo.InvariantCulture);
+        public decimal Decimal() => decimal.Parse(Take(VarInt()), CultureInfo.InvariantCulture);
 
-        public string Text() => Encoding.UTF8.GetString(Take(Count()));
+        public string Text() => Encoding.UTF8.GetString(Take(VarInt()));
 
         public string Id()
         {
-            var stored = Take(Count());
+            var stored = Take(VarInt());
             var buffer = stored.Length <= LongestUsualId ? stackalloc char[LongestUsualId] : new char[stored.Length];
             var id = buffer[..Encoding.UTF8.GetChars(stored, buffer)];
             return Ids.TryGetValue(id, out var shared) ? shared : Ids[id] = string.Intern(id.ToString());

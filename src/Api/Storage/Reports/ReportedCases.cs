@@ -13,19 +13,19 @@ internal static class ReportedCases
     private const string StoppedResult = "stopped";
 
     /// <summary>Returns null for a case that counts in no report: a restricted or a mistaken one.</summary>
-    public static ReportedCase? Build(CaseState whole, IEnumerable<CaseEntry> history, DefinitionCatalogue definitions)
+    public static ReportedCase? Build(CaseState fullState, IEnumerable<CaseEntry> history, DefinitionCatalogue definitions)
     {
-        var isRestricted = whole.Class.IsNeedToKnow() || whole.Circle is not null;
-        var isMistaken = whole.Outcome is CaseEnds.Discarded or ClosingReasons.OpenedByMistake;
+        var isRestricted = fullState.Class.IsNeedToKnow() || fullState.Circle is not null;
+        var isMistaken = fullState.Outcome is CaseEnds.Discarded or ClosingReasons.OpenedByMistake;
         // a step that was restricted for a time stays out of reports after it is disclosed, like the same step in other
         // cases
-        var versions = Redaction.VersionsOf(whole with { Disclosed = null }, definitions);
+        var versions = Redaction.VersionsOf(fullState with { Disclosed = null }, definitions);
         if (isRestricted || isMistaken)
             return null;
         if (versions is not [.., var latest])
-            throw new InvalidDataException($"The workflow of case {whole.Id} is missing.");
+            throw new InvalidDataException($"The workflow of case {fullState.Id} is missing.");
 
-        var found = new FoundCase(whole, [.. history], UnitPath: "", new(definitions, ShowsSecrets: false));
+        var found = new FoundCase(fullState, [.. history], UnitPath: "", new(definitions, ShowsSecrets: false));
         var (state, entries, _, _) = Redaction.ApplyFor(found, versions, reader: default);
         return new(state.Id, state.Organisation, state.DefinitionVersion, state.OpenedAt)
         {
@@ -76,9 +76,9 @@ internal static class ReportedCases
     private static bool WasStopped(CaseState state, Definition definition)
     {
         var raised = definition.Interrupts.Where(interrupt => state.Visits.ContainsKey(interrupt.Id));
-        return state.Outcome is StoppedResult or PeriodEnds.NotHeld || raised.Any(Stops);
+        return state.Outcome is StoppedResult or PeriodEnds.NotHeld || raised.Any(StopsCase);
 
-        bool Stops(Interrupt interrupt) =>
+        bool StopsCase(Interrupt interrupt) =>
             interrupt.Command == "withdraw" || (interrupt.GoTo is { } target && definition[target] is FinishNode);
     }
 

@@ -63,7 +63,7 @@ public sealed class SavedViewStore(IDatabase database)
     /// <summary>Returns a person's own views and those that are shared with them, the oldest first.</summary>
     public async Task<List<SavedView>> ListAsync(
         PersonId person,
-        Func<ViewSharing, bool> reaches,
+        Func<ViewSharing, bool> includesPerson,
         CancellationToken cancel
     )
     {
@@ -74,7 +74,7 @@ public sealed class SavedViewStore(IDatabase database)
         void AddIfReadable(Row row)
         {
             var sharing = row.TextOrNull(3) is { } role ? new ViewSharing(role, row.Organisation(4)) : null;
-            if (row.Person(1) == person || reaches(sharing!))
+            if (row.Person(1) == person || includesPerson(sharing!))
                 views.Add(ViewOf(row, sharing));
         }
     }

@@ -22,7 +22,7 @@ public sealed class UnreadableCases(IDatabase database)
         """
     );
 
-    internal static readonly Call Clearing = new Statement($"delete from settings where name like '{Prefix}%'").With();
+    internal static readonly Call ClearCall = new Statement($"delete from settings where name like '{Prefix}%'").With();
 
     /// <summary>A restricted or a mistaken case is left out, as it is from every report.</summary>
     public async Task<List<UnreadableCase>> ListAsync(CancellationToken cancel)
@@ -34,13 +34,13 @@ public sealed class UnreadableCases(IDatabase database)
     }
 
     /// <summary>Returns the calls that record the result of trying these cases.</summary>
-    internal async Task<Call[]> RecordingAsync(CaseId[] tried, CaseId[] unreadable, CancellationToken cancel)
+    internal async Task<Call[]> BuildRecordCallsAsync(CaseId[] tried, CaseId[] unreadable, CancellationToken cancel)
     {
         var repaired = (await IdsAsync(cancel)).Intersect(tried).Except(unreadable);
         return
         [
             .. repaired.Select(id => Remove.With(NameOf(id))),
-            .. unreadable.Select(id => SettingStore.Setting(NameOf(id), id.Value.ToString())),
+            .. unreadable.Select(id => SettingStore.BuildSetCall(NameOf(id), id.Value.ToString())),
         ];
     }
 

@@ -14,11 +14,11 @@ public static class AcceptanceStore
 
     private static readonly Statement Read = new($"select name, value from settings where name like '{Prefix}%'");
 
-    public static Query Reading(Dictionary<string, Acceptance> found) =>
+    public static Query BuildReadQuery(Dictionary<string, Acceptance> found) =>
         new(Read.With(), row =>
             found[row.Text(0)[Prefix.Length..]] = JsonSerializer.Deserialize<Acceptance>(row.Text(1))!
         );
 
-    public static Call Adding(string value, Acceptance acceptance) =>
-        SettingStore.FirstSetting(Prefix + value, JsonSerializer.Serialize(acceptance));
+    public static Call BuildAddCall(string value, Acceptance acceptance) =>
+        SettingStore.BuildSetIfMissingCall(Prefix + value, JsonSerializer.Serialize(acceptance));
 }

@@ -9,8 +9,8 @@ public sealed record CalendarNotice(int Year, string Issuer, string Number, Date
 
     private static readonly Statement Read = new($"select value from settings where name like '{Prefix}%'");
 
-    internal static Query Reading(Action<CalendarNotice> found) =>
-        new(Read.With(), row => found(JsonSerializer.Deserialize<CalendarNotice>(row.Text(0))!));
+    internal static Query BuildReadQuery(Action<CalendarNotice> onFound) =>
+        new(Read.With(), row => onFound(JsonSerializer.Deserialize<CalendarNotice>(row.Text(0))!));
 
-    internal Call Storing() => SettingStore.Setting($"{Prefix}{Year}", JsonSerializer.Serialize(this));
+    internal Call BuildStoreCall() => SettingStore.BuildSetCall($"{Prefix}{Year}", JsonSerializer.Serialize(this));
 }

@@ -87,23 +87,23 @@ public sealed class CalendarStore(IDatabase database)
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";
 
-    private static readonly string OfUnit = $"""
+    private static readonly string SelectUnitDeadlines = $"""
         select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class, d.is_reminder
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         where d.unit_path >= $1:text and d.unit_path < $2:text
         """;
-    private static readonly string InWorkingDays = $"{OfUnit} and d.working_days is not null and not d.resting";
+    private static readonly string SelectInWorkingDays = $"{SelectUnitDeadlines} and d.working_days is not null and not d.resting";
 
-    private static readonly Statement ReadOthers = new($"{OfUnit} and d.working_days is null");
+    private static readonly Statement ReadNotInWorkingDays = new($"{SelectUnitDeadlines} and d.working_days is null");
     private static readonly Statement ReadCountingWithin = new(
-        $"{InWorkingDays} and (d.due >= $3:day or d.start >= $3) and (d.due <= $4:day or d.start <= $4)"
+        $"{SelectInWorkingDays} and (d.due >= $3:day or d.start >= $3) and (d.due <= $4:day or d.start <= $4)"
     );
-    private static readonly Statement ReadAllCounting = new(InWorkingDays);
+    private static readonly Statement ReadAllCounting = new(SelectInWorkingDays);
 
     // both conditions use the index of due dates: deadlines that count forward across the day, and those that count backward
-    private static readonly Statement ReadCounting = new(
+    private static readonly Statement ReadCountingAcrossDay = new(
         $"""
-        {InWorkingDays} and ((d.due >= $3:day and d.start < $3) or (d.due <= $3 and d.start > $3))
+        {SelectInWorkingDays} and ((d.due >= $3:day and d.start < $3) or (d.due <= $3 and d.start > $3))
         order by d.due, d.case_id, d.deadline
         """
     );
@@ -123,7 +123,7 @@ public sealed class CalendarStore(IDatabase database)
     private static readonly Statement AddChange = new(
         "insert into calendar_changes (id, organisation, day, vi, en, reason, person, name, at, total, recounted, state) values ($1:text, $2:int, $3:day, $4:text, $5:text, $6:text, $7:int, $8:text, $9:long, $10:int, 0, 'running')"
     );
-    private static readonly Statement Progress = new(
+    private static readonly Statement UpdateProgress = new(
         "update calendar_changes set recounted = case when total < $2:int then 0 else total - $2 end, state = $3:text where id = $1:text"
     );
     private static readonly Statement ReadChanges = new(
@@ -142,7 +142,7 @@ public sealed class CalendarStore(IDatabase database)
 
     /// <summary>Returns a unit's deadlines with a length in working days that get a different due date from these calendars.</summary>
     /// <param name="day">only those that count across this day; null: all</param>
-    internal async Task<List<DeadlineMove>> MovesAsync(
+    internal async Task<List<DeadlineMove>> FindMovesAsync(
         OrganisationId? organisation,
         DateOnly? day,
         ReferenceData reference,
@@ -151,7 +151,7 @@ public sealed class CalendarStore(IDatabase database)
     )
     {
         var (from, until) = PathsOf(organisation, reference.Directory, today);
-        var counting = day is { } changed ? ReadCounting.With(from, until, changed) : ReadAllCounting.With(from, until);
+        var counting = day is { } changed ? ReadCountingAcrossDay.With(from, until, changed) : ReadAllCounting.With(from, until);
         var moves = new List<DeadlineMove>();
         await database.ReadAsync(cancel, new Query(counting, AddIfMoved));
         return moves;
@@ -161,12 +161,12 @@ public sealed class CalendarStore(IDatabase database)
             var calendar = reference.CalendarOf(row.Organisation(11), today);
             var due = DeadlineArithmetic.Due(row.Day(4), row.Int(6), row.Int(7), calendar);
             if (due != row.Day(5))
-                moves.Add(Unmoved(row) with { To = due });
+                moves.Add(ToUnmovedDeadline(row) with { To = due });
         }
     }
 
     /// <summary>Returns a unit's other deadlines and timers that may depend on the calendar, with their stored days.</summary>
-    internal async Task<List<DeadlineMove>> ComputedDaysAsync(
+    internal async Task<List<DeadlineMove>> FindCalendarDependentAsync(
         OrganisationId? organisation,
         ReferenceData reference,
         DateOnly today,
@@ -176,7 +176,7 @@ public sealed class CalendarStore(IDatabase database)
         var (from, until) = PathsOf(organisation, reference.Directory, today);
         var depends = new Dictionary<(string Version, string Of, bool IsTimer), bool>();
         var found = new List<DeadlineMove>();
-        await database.ReadAsync(cancel, new Query(ReadOthers.With(from, until), AddIfDependent));
+        await database.ReadAsync(cancel, new Query(ReadNotInWorkingDays.With(from, until), AddIfDependent));
         return found;
 
         void AddIfDependent(Row row)
@@ -185,7 +185,7 @@ public sealed class CalendarStore(IDatabase database)
             if (!depends.TryGetValue(kind, out var isDependent))
                 depends[kind] = isDependent = MayDepend(kind.Version, kind.Of, kind.IsTimer);
             if (isDependent)
-                found.Add(Unmoved(row));
+                found.Add(ToUnmovedDeadline(row));
         }
 
         bool MayDepend(string version, string of, bool isTimer) =>
@@ -196,7 +196,7 @@ public sealed class CalendarStore(IDatabase database)
     }
 
     /// <summary>Returns the case of each deadline that counts working days of the year.</summary>
-    public Task<List<CaseId>> CountingInAsync(int year, CancellationToken cancel)
+    public Task<List<CaseId>> FindCasesCountingInAsync(int year, CancellationToken cancel)
     {
         var (from, until) = PathsBelow("/");
         var counting = ReadCountingWithin.With(from, until, new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
@@ -211,7 +211,7 @@ public sealed class CalendarStore(IDatabase database)
 
     private static (string From, string Until) PathsBelow(string path) => (path, UnitPaths.EndOf(path));
 
-    private static DeadlineMove Unmoved(Row row) =>
+    private static DeadlineMove ToUnmovedDeadline(Row row) =>
         new(
             Case: row.Case(0),
             Deadline: row.Int(1),
@@ -233,18 +233,18 @@ public sealed class CalendarStore(IDatabase database)
     public Task ChangeAsync(IReadOnlyList<DayChange> days, PersonId person, CancellationToken cancel = default) =>
         database.WriteAsync(
             [
-                .. days.Select(Writing),
-                ReferenceDataCache.Invalidating(),
-                .. days.Select(day => Adding(day.Change, person)),
+                .. days.Select(BuildDayChangeCall),
+                ReferenceDataCache.BuildInvalidateCall(),
+                .. days.Select(day => BuildAddChangeCall(day.Change, person)),
             ],
             cancel
         );
 
-    private static Call Writing(DayChange day) =>
+    private static Call BuildDayChangeCall(DayChange day) =>
         day switch
         {
-            { Entry: { } entry } => Entering(entry),
-            { RemovesInherited: true } => Cancelling(day.Change.Day, day.Change),
+            { Entry: { } entry } => BuildEnterDayCall(entry),
+            { RemovesInherited: true } => BuildCancelDayCall(day.Change.Day, day.Change),
             _ => DropDay.With(day.Change.Organisation?.Value ?? 0, day.Change.Day),
         };
 
@@ -259,22 +259,22 @@ public sealed class CalendarStore(IDatabase database)
     ) =>
         database.WriteAsync([
             // first, so that two confirmations of one year wait for each other
-            notice.Storing(),
+            notice.BuildStoreCall(),
             DropYear.With(new DateOnly(notice.Year, 1, 1), new DateOnly(notice.Year, 12, 31)),
-            .. entries.Select(Entering),
-            .. cancelled.Select(day => Cancelling(day, change)),
-            ReferenceDataCache.Invalidating(),
-            Adding(change, person),
+            .. entries.Select(BuildEnterDayCall),
+            .. cancelled.Select(day => BuildCancelDayCall(day, change)),
+            ReferenceDataCache.BuildInvalidateCall(),
+            BuildAddChangeCall(change, person),
         ]);
 
     public async Task<CalendarNotice?> NoticeAsync(int year)
     {
         var notices = new List<CalendarNotice>();
-        await database.ReadAsync(CancellationToken.None, CalendarNotice.Reading(notices.Add));
+        await database.ReadAsync(CancellationToken.None, CalendarNotice.BuildReadQuery(notices.Add));
         return notices.Find(notice => notice.Year == year);
     }
 
-    private static Call Entering(CalendarEntry entry) =>
+    private static Call BuildEnterDayCall(CalendarEntry entry) =>
         PutDay.With(
             entry.Organisation?.Value ?? 0,
             entry.Day,
@@ -290,7 +290,7 @@ public sealed class CalendarStore(IDatabase database)
             entry.Reason
         );
 
-    private static Call Cancelling(DateOnly day, StoredCalendarChange change) =>
+    private static Call BuildCancelDayCall(DateOnly day, StoredCalendarChange change) =>
         PutDay.With(
             change.Organisation?.Value ?? 0,
             day,
@@ -306,7 +306,7 @@ public sealed class CalendarStore(IDatabase database)
             change.Reason
         );
 
-    private static Call Adding(StoredCalendarChange change, PersonId person) =>
+    private static Call BuildAddChangeCall(StoredCalendarChange change, PersonId person) =>
         AddChange.With(
             change.Id,
             change.Organisation?.Value ?? 0,
@@ -320,10 +320,10 @@ public sealed class CalendarStore(IDatabase database)
             change.Total
         );
 
-    /// <param name="left">cases that still have to be recounted</param>
-    public Task ProgressAsync(string id, int left, bool done, CancellationToken cancel = default) =>
+    /// <param name="casesLeft">cases that still have to be recounted</param>
+    public Task SaveProgressAsync(string id, int casesLeft, bool done, CancellationToken cancel = default) =>
         database.WriteAsync(
-            [Progress.With(id, left, done ? CalendarChangeRow.Done : CalendarChangeRow.Running)],
+            [UpdateProgress.With(id, casesLeft, done ? CalendarChangeRow.Done : CalendarChangeRow.Running)],
             cancel
         );
 

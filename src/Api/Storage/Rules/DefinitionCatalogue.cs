@@ -11,9 +11,9 @@ namespace Procedures.Api.Storage.Rules;
 public sealed class DefinitionCatalogue
 {
     private readonly ImmutableDictionary<string, Lazy<Definition>> versions;
-    private readonly ImmutableDictionary<string, string> latest;
-    private readonly ImmutableDictionary<string, (string Procedure, int Version)> numbers;
-    private ILookup<string, (string Procedure, FigureFeed Feed)>? feeding;
+    private readonly ImmutableDictionary<string, string> latestVersionIds;
+    private readonly ImmutableDictionary<string, (string Procedure, int Version)> versionNumbers;
+    private ILookup<string, (string Procedure, FigureFeed Feed)>? feedsByFigure;
 
     public static readonly DefinitionCatalogue Empty = new([]);
 
@@ -31,8 +31,8 @@ public sealed class DefinitionCatalogue
         Switches = switches ?? [];
         var all = rows.ToArray();
         versions = all.ToImmutableDictionary(row => row.VersionId, row => row.Definition);
-        numbers = all.ToImmutableDictionary(row => row.VersionId, row => (row.Procedure, row.Version));
-        latest = all.Where(row => row.Published)
+        versionNumbers = all.ToImmutableDictionary(row => row.VersionId, row => (row.Procedure, row.Version));
+        latestVersionIds = all.Where(row => row.Published)
             .GroupBy(row => row.Procedure)
             .ToImmutableDictionary(group => group.Key, group => group.MaxBy(row => row.Version).VersionId);
     }
@@ -42,14 +42,14 @@ public sealed class DefinitionCatalogue
         ImmutableDictionary<string, string> latest,
         ImmutableDictionary<string, (string Procedure, int Version)> numbers,
         ImmutableDictionary<string, SwitchOrder?> switches
-    ) => (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
+    ) => (this.versions, this.latestVersionIds, this.versionNumbers, Switches) = (versions, latest, numbers, switches);
 
     /// <summary>The catalogue as it would be if these versions were in force.</summary>
     public DefinitionCatalogue With(IEnumerable<Definition> added)
     {
         var allVersions = versions.ToBuilder();
-        var allLatest = latest.ToBuilder();
-        var allNumbers = numbers.ToBuilder();
+        var allLatest = latestVersionIds.ToBuilder();
+        var allNumbers = versionNumbers.ToBuilder();
         foreach (var definition in added)
         {
             allVersions[definition.VersionId] = new(definition);
@@ -65,7 +65,7 @@ public sealed class DefinitionCatalogue
     public bool IsOff(string procedure) => Switches.TryGetValue(procedure, out var order) && order is null;
 
     /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
-    public IEnumerable<Definition> Published => field ??= [.. DefinitionsOf(latest.Where(pair => !IsOff(pair.Key)))];
+    public IEnumerable<Definition> Published => field ??= [.. DefinitionsOf(latestVersionIds.Where(pair => !IsOff(pair.Key)))];
 
     /// <summary>The ids of the spans that run out automatically. They are nobody's work, so they are never overdue.</summary>
     internal IEnumerable<string> AutomaticSpans =>
@@ -75,11 +75,11 @@ public sealed class DefinitionCatalogue
     public Definition? Latest(string procedure) => IsOff(procedure) ? null : LatestEvenIfOff(procedure);
 
     /// <summary>The latest published versions, including procedures that are switched off. Checks, simulations and scenarios use these.</summary>
-    public IEnumerable<Definition> PublishedOrSwitchedOff => DefinitionsOf(latest);
+    public IEnumerable<Definition> PublishedOrSwitchedOff => DefinitionsOf(latestVersionIds);
 
     /// <summary>As <see cref="Latest"/>, also of a procedure that is switched off.</summary>
     public Definition? LatestEvenIfOff(string procedure) =>
-        latest.TryGetValue(procedure, out var version)
+        latestVersionIds.TryGetValue(procedure, out var version)
             ? versions[version].Value
             : FindEmbedded(procedure, LatestEvenIfOff) ?? FindEmbedded(procedure, Find);
 
@@ -88,8 +88,8 @@ public sealed class DefinitionCatalogue
     /// version.
     /// </summary>
     private static Definition? FindEmbedded(string id, Func<string, Definition?> find) =>
-        id.IndexOf(ProcedureHead.Within, StringComparison.Ordinal) is > 0 and var at
-        && find(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } embedded }]
+        id.IndexOf(ProcedureHead.StepSeparator, StringComparison.Ordinal) is > 0 and var separatorIndex
+        && find(id[..separatorIndex])?.Nodes.GetValueOrDefault(id[(separatorIndex + 1)..])?.Campaign?.Opens is [{ Drawn: { } embedded }]
             ? embedded
             : null;
 
@@ -102,7 +102,7 @@ public sealed class DefinitionCatalogue
     /// <summary>Returns every version of one procedure that was ever published.</summary>
     public Definition[] AllOf(string procedure) =>
         [
-            .. numbers
+            .. versionNumbers
                 .Where(version => version.Value.Procedure == procedure)
                 .Select(version => versions[version.Key].Value),
         ];
@@ -112,7 +112,7 @@ public sealed class DefinitionCatalogue
 
     /// <summary>Returns the procedure in whose step this one is embedded, or else this one.</summary>
     public Definition OuterOf(Definition definition) =>
-        Find(definition.VersionId.Split(ProcedureHead.Within)[0]) ?? definition;
+        Find(definition.VersionId.Split(ProcedureHead.StepSeparator)[0]) ?? definition;
 
     /// <summary>Checks whether a version exists, without parsing it.</summary>
     public bool Has(string versionId) => versions.ContainsKey(versionId);
@@ -122,14 +122,14 @@ public sealed class DefinitionCatalogue
     /// <summary>The procedures that feed a figure. One that is no longer in use is among them, because its cases still count.</summary>
     /// <param name="figure">one of <see cref="FigureFeed.All"/></param>
     public IEnumerable<(string Procedure, FigureFeed Feed)> Feeds(string figure) =>
-        (feeding ??= FindFeeds().ToLookup(found => found.Feed.Figure))[figure];
+        (feedsByFigure ??= FindFeeds().ToLookup(found => found.Feed.Figure))[figure];
 
     public string[] ProceduresFeeding(string figure) => [.. Feeds(figure).Select(found => found.Procedure)];
 
     private IEnumerable<(string Procedure, FigureFeed Feed)> FindFeeds()
     {
         foreach (
-            var procedure in numbers
+            var procedure in versionNumbers
                 .GroupBy(version => version.Value.Procedure)
                 .OrderBy(procedure => procedure.Key, StringComparer.Ordinal)
         )

@@ -36,7 +36,7 @@ public sealed record FirstDay(DateOnly Day)
     }
 
     /// <summary>Combines this first day with another one. The units of the other one keep their start dates.</summary>
-    public FirstDay Beside(FirstDay? other) => this with { Earlier = [.. other?.Waves() ?? []] };
+    public FirstDay CombineWith(FirstDay? other) => this with { Earlier = [.. other?.Waves() ?? []] };
 
     /// <summary>Takes units of the <see cref="RolloutSwitches"/> out. Returns null if no unit is left.</summary>
     public FirstDay? Without(OrganisationId[] units, OrganisationDirectory directory, DateOnly today)

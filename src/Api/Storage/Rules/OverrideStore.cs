@@ -21,23 +21,23 @@ public static class OverrideStore
     );
 
     /// <summary>Reads the entries after a given number.</summary>
-    public static Query After(int last, Action<OverrideEntry> onEntry) => new(Read.With(last), row => onEntry(
-                new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), Json(row.TextOrNull(5)))
+    public static Query BuildEntriesAfterQuery(int last, Action<OverrideEntry> onEntry) => new(Read.With(last), row => onEntry(
+                new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), ParseJson(row.TextOrNull(5)))
                 {
                     Basis = row.TextOrNull(6) is { } basis
                         ? JsonSerializer.Deserialize<LegalBasis>(basis, JsonSerializerOptions.Web)
                         : null,
                     State = Enum.Parse<Confidence>(row.Text(7)),
                     Reason = row.Text(8),
-                    Over = Json(row.TextOrNull(9)),
+                    Over = ParseJson(row.TextOrNull(9)),
                     ByName = row.Text(10),
                     At = row.Instant(11),
                 }
             ));
 
-    internal static Query ReadingLast(Action<int> found) => new(ReadLast.With(), row => found(row.Int(0)));
+    internal static Query BuildLastNumberQuery(Action<int> found) => new(ReadLast.With(), row => found(row.Int(0)));
 
-    public static Call Adding(OverrideEntry entry, PersonId by) =>
+    public static Call BuildAddCall(OverrideEntry entry, PersonId by) =>
         Add.With(
             entry.Number,
             entry.Kind,
@@ -54,5 +54,5 @@ public static class OverrideStore
             entry.At
         );
 
-    private static JsonElement? Json(string? text) => text is null ? null : JsonElement.Parse(text);
+    private static JsonElement? ParseJson(string? text) => text is null ? null : JsonElement.Parse(text);
 }

@@ -37,12 +37,12 @@ public sealed class ProcedureUse(
             return true;
         // The province must be able to launch a campaign for the units that use its group.
         if (definition.Start.For is [OrganisationTypes.Province] || definition.AdoptsCases)
-            return Within(definition.Topic, organisation, day);
+            return IsInUseWithin(definition.Topic, organisation, day);
         return board.Get(definition.Topic).Get(RolloutSwitches.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 
     /// <summary>Whether a group is in use at the organisation, or anywhere below it.</summary>
-    public bool Within(Topic group, OrganisationId organisation, DateOnly day)
+    public bool IsInUseWithin(Topic group, OrganisationId organisation, DateOnly day)
     {
         var switches = board.Get(group);
         return organisation == directory.Root
@@ -51,30 +51,30 @@ public sealed class ProcedureUse(
     }
 
     /// <summary>Whether one of the chosen procedures is in use at the organisation, or anywhere below it.</summary>
-    public bool AnyWithin(Func<Definition, bool> isChosen, OrganisationId organisation, DateOnly day)
+    public bool IsAnyInUseWithin(Func<Definition, bool> isChosen, OrganisationId organisation, DateOnly day)
     {
         if (board.IsUntouched)
             return true;
         var groups = definitions.Published.Where(isChosen).Select(definition => definition.Topic).Distinct();
-        return groups.Any(group => Within(group, organisation, day));
+        return groups.Any(group => IsInUseWithin(group, organisation, day));
     }
 
-    public bool AnyWithin(OrganisationId organisation, DateOnly day) => AnyWithin(_ => true, organisation, day);
+    public bool IsAnyInUseWithin(OrganisationId organisation, DateOnly day) => IsAnyInUseWithin(_ => true, organisation, day);
 
     /// <summary>Whether a procedure that feeds the figure is in use at the organisation, or anywhere below it.</summary>
     /// <param name="feed">one of <see cref="Procedures.Figures.FigureFeed.All"/></param>
-    public bool Feeds(string feed, OrganisationId organisation, DateOnly day)
+    public bool IsFeedInUseWithin(string feed, OrganisationId organisation, DateOnly day)
     {
         var feeding = definitions.ProceduresFeeding(feed);
-        return AnyWithin(definition => feeding.Contains(definition.Id), organisation, day);
+        return IsAnyInUseWithin(definition => feeding.Contains(definition.Id), organisation, day);
     }
 
-    public OrganisationId[] UnitsWithout(string procedure, DateOnly day) =>
+    public OrganisationId[] UnitsNotUsing(string procedure, DateOnly day) =>
         [.. RolloutSwitches.UnitsOn(day, directory).Where(unit => !IsInUse(procedure, unit, day))];
 
     /// <summary>Returns the procedure's first day, limited to the units that use it. Null: it opens cases nowhere.</summary>
     public FirstDay? FirstDayOf(string procedure, DateOnly day) =>
-        firstDays.GetValueOrDefault(procedure)?.Without(UnitsWithout(procedure, day), directory, day);
+        firstDays.GetValueOrDefault(procedure)?.Without(UnitsNotUsing(procedure, day), directory, day);
 
     /// <summary>Whether the procedure's first day has come for this organisation itself, whatever the switchboard says.</summary>
     public bool FirstDayHasCome(string procedure, OrganisationId organisation, DateOnly day) =>
@@ -86,7 +86,7 @@ public sealed class ProcedureUse(
     /// </summary>
     public bool HasBegun(string procedure, OrganisationId unit, DateOnly today) =>
         definitions.Latest(procedure) is { } definition
-        && Within(definition.Topic, unit, today)
+        && IsInUseWithin(definition.Topic, unit, today)
         && (!definition.Start.OpensByItself || FirstDayHasComeWithin(procedure, unit, by: today, today));
 
     /// <summary>Whether a procedure that feeds the figure has begun.</summary>
@@ -114,7 +114,7 @@ public sealed class ProcedureUse(
     /// <summary>A procedure that is embedded in another one belongs to that one's group. A retired one stays in its last group.</summary>
     private Definition? DefinitionOf(string procedure)
     {
-        var outer = procedure.Split(ProcedureHead.Within)[0];
+        var outer = procedure.Split(ProcedureHead.StepSeparator)[0];
         return definitions.LatestEvenIfOff(outer) ?? definitions.AllOf(outer).MaxBy(definition => definition.Version);
     }
 }

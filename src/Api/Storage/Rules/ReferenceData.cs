@@ -25,7 +25,7 @@ public sealed record ReferenceData(
     public static readonly DateOnly UnknownFounding = new(2000, 1, 1);
 
     // caches earlier states by their number of entries, for as long as this version is in memory
-    private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> Earlier = [];
+    private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> EarlierStates = [];
 
     /// <summary>The office's overrides of the shipped content. <see cref="Rules"/> and <see cref="Competence"/> combine both.</summary>
     public OverrideSet Overrides { get; init; } = OverrideSet.Empty;
@@ -50,13 +50,13 @@ public sealed record ReferenceData(
     /// <summary>This data as it would be with more overrides.</summary>
     public ReferenceData With(params IEnumerable<OverrideEntry> entries)
     {
-        var own = Overrides.With(entries);
+        var overrides = Overrides.With(entries);
         return this with
         {
-            Overrides = own,
-            Rules = Shipped.Rules.Over(own),
-            Competence = Shipped.Competence.Over(own),
-            Directory = Directory.Knowing(PostBook.Shipped.Over(own)),
+            Overrides = overrides,
+            Rules = Shipped.Rules.WithOverrides(overrides),
+            Competence = Shipped.Competence.ApplyOverrides(overrides),
+            Directory = Directory.WithPostBook(PostBook.Shipped.ApplyOverrides(overrides)),
         };
     }
 
@@ -66,7 +66,7 @@ public sealed record ReferenceData(
         var known = Overrides.Entries.Where(entry => entry.At <= at).ToArray();
         return known.Length == Overrides.Entries.Length
             ? this
-            : Earlier
+            : EarlierStates
                 .GetOrCreateValue(this)
                 .GetOrAdd(known.Length, _ => (this with { Overrides = OverrideSet.Empty }).With(known));
     }

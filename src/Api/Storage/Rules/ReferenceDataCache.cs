@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Rules;
 [Singleton]
 public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) : IDisposable
 {
-    private readonly SemaphoreSlim loading = new(1);
+    private readonly SemaphoreSlim loadLock = new(1);
     private volatile ReferenceData? current;
 
     /// <summary>As of the last step or refresh on this host.</summary>
@@ -37,8 +37,8 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         Session? session = null;
         Query[] otherQueries =
         [
-            AccountStore.Reading(userName, found => account ??= found),
-            SessionStore.Reading(sessionId, found => session = found),
+            AccountStore.BuildReadQuery(userName, found => account ??= found),
+            SessionStore.BuildReadQuery(sessionId, found => session = found),
         ];
         var latest = await RefreshAsync(otherQueries, cancel);
         return (latest, account, session);
@@ -54,14 +54,14 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         CancellationToken cancel
     )
     {
-        await loading.WaitAsync(cancel);
+        await loadLock.WaitAsync(cancel);
         try
         {
             return current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, read);
         }
         finally
         {
-            loading.Release();
+            loadLock.Release();
         }
     }
 
@@ -69,7 +69,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     private async Task<ReferenceData> RefreshAsync(Query[] otherQueries, CancellationToken cancel = default)
     {
         long version = 0;
-        await database.ReadAsync(cancel, [ReadingVersion(stored => version = stored), .. otherQueries]);
+        await database.ReadAsync(cancel, [BuildVersionQuery(stored => version = stored), .. otherQueries]);
         if (current is { } latest && latest.Version >= version)
             return latest;
         return await database.WithReaderAsync(read => GetAsync(version, read), cancel);
@@ -80,16 +80,16 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     {
         if (current is { } latest && latest.Version >= version)
             return latest;
-        await loading.WaitAsync();
+        await loadLock.WaitAsync();
         try
         {
-            if (current is { } meanwhile && meanwhile.Version >= version)
-                return meanwhile;
+            if (current is { } loadedMeanwhile && loadedMeanwhile.Version >= version)
+                return loadedMeanwhile;
             return current = await ReferenceDataLoader.LoadAsync(files, current, read);
         }
         finally
         {
-            loading.Release();
+            loadLock.Release();
         }
     }
 
@@ -119,13 +119,13 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
             ],
         };
 
-    public void Dispose() => loading.Dispose();
+    public void Dispose() => loadLock.Dispose();
 
     /// <summary>Part of every commit that changes reference data: all hosts then read it again.</summary>
-    public static Call Invalidating() => IncrementVersion.With();
+    public static Call BuildInvalidateCall() => IncrementVersion.With();
 
     /// <summary>Reads the version that <see cref="GetAsync"/> takes.</summary>
-    public static Query ReadingVersion(Action<long> found) =>
+    public static Query BuildVersionQuery(Action<long> found) =>
         new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
 
     internal static readonly Statement IncrementVersion = new(

@@ -52,7 +52,7 @@ internal static class ReferenceDataLoader
     );
 
     /// <summary>Parsed definitions by their JSON. All hosts of a process share them, because parsing takes much of the start-up time.</summary>
-    private static readonly ConcurrentDictionary<string, Lazy<Definition>> Parsed = [];
+    private static readonly ConcurrentDictionary<string, Lazy<Definition>> ParsedByJson = [];
 
     public static async Task<ReferenceData> LoadAsync(
         ShippedFiles files,
@@ -100,16 +100,16 @@ internal static class ReferenceDataLoader
                 )
             ),
             new(Days.With(), row => days.Add(CalendarEditOf(row))),
-            CalendarNotice.Reading(notice => confirmedYears.Add(notice.Year)),
+            CalendarNotice.BuildReadQuery(notice => confirmedYears.Add(notice.Year)),
             new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
-            SwitchStore.All(switches),
-            RolloutSwitches.Reading(found => rollout = found),
-            FirstDayStore.Reading(firstDays),
-            RegulationStore.ReadingReady(regulations.Add),
-            NamesakeGroups.Reading(namesakes),
-            OverrideStore.After(previous?.Overrides.Last ?? 0, overrides.Add),
+            SwitchStore.BuildReadAllQuery(switches),
+            RolloutSwitches.BuildReadQuery(found => rollout = found),
+            FirstDayStore.BuildReadQuery(firstDays),
+            RegulationStore.BuildReadReadyQuery(regulations.Add),
+            NamesakeGroups.BuildReadQuery(namesakes),
+            OverrideStore.BuildEntriesAfterQuery(previous?.Overrides.Last ?? 0, overrides.Add),
         ]);
-        var catalogue = await DefinitionsAsync(definitions, switches, previous, read);
+        var catalogue = await BuildCatalogueAsync(definitions, switches, previous, read);
         var parentsOf = parents.ToLookup(row => row.Of, row => row.Row);
         var typesOf = types.ToLookup(row => row.Of, row => row.Row);
         var flagsOf = flags.ToLookup(row => row.Of, row => row.Row);
@@ -134,7 +134,7 @@ internal static class ReferenceDataLoader
             {
                 WithoutAccount = withoutAccount,
             },
-            new Calendars(files.Calendar.Confirmed(confirmedYears), days),
+            new Calendars(files.Calendar.WithConfirmedYears(confirmedYears), days),
             previous?.Rules ?? files.Shipped.Rules,
             previous?.Competence ?? files.Shipped.Competence,
             catalogue,
@@ -151,7 +151,7 @@ internal static class ReferenceDataLoader
         return overrides.Count == 0 ? loaded : loaded.With(overrides);
     }
 
-    private static async Task<DefinitionCatalogue> DefinitionsAsync(
+    private static async Task<DefinitionCatalogue> BuildCatalogueAsync(
         List<(string VersionId, string Procedure, int Version, bool Published)> definitions,
         Dictionary<string, SwitchOrder?> switches,
         ReferenceData? previous,
@@ -251,5 +251,5 @@ internal static class ReferenceDataLoader
         );
 
     private static Lazy<Definition> ParseLazily(string json) =>
-        Parsed.GetOrAdd(json, _ => new(() => WorkflowDocument.Parse(json).ToDefinition()));
+        ParsedByJson.GetOrAdd(json, _ => new(() => WorkflowDocument.Parse(json).ToDefinition()));
 }

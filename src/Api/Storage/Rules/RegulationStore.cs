@@ -46,7 +46,7 @@ public sealed record RegulationContent(string Clauses, int Pages, int BlankPages
 public sealed class RegulationStore(IDatabase database)
 {
     /// <summary>The stored state of a text that is ready. A stored "ready" was never checked for secrecy marks, and is read again.</summary>
-    private const string Checked = "checked";
+    private const string CheckedState = "checked";
 
     private const string Select = """
         select id, type, number, issued_on, issuer, first_day, replaces_number, replaces_date, state, pages_read, blank_pages
@@ -54,9 +54,9 @@ public sealed class RegulationStore(IDatabase database)
         """;
 
     private static readonly Statement ReadAll = new($"{Select} order by first_day desc, id desc");
-    private static readonly Statement ReadReady = new($"{Select} where state = '{Checked}' order by id");
+    private static readonly Statement ReadReady = new($"{Select} where state = '{CheckedState}' order by id");
     private static readonly Statement ReadClauses = new(
-        $"select clauses from regulations where id = $1:text and state = '{Checked}'"
+        $"select clauses from regulations where id = $1:text and state = '{CheckedState}'"
     );
     private static readonly Statement Add = new(
         """
@@ -92,29 +92,29 @@ public sealed class RegulationStore(IDatabase database)
     public Task<string?> ClausesAsync(string id, CancellationToken cancel) =>
         database.OneAsync(ReadClauses.With(id), row => row.TextOrNull(0), cancel);
 
-    public async Task<IReadOnlySet<string>> KeptAsync(string id, CancellationToken cancel) =>
+    public async Task<IReadOnlySet<string>> ListKeptValuesAsync(string id, CancellationToken cancel) =>
         (await database.ListAsync(ReadKept.With(id), row => row.Text(0), cancel)).ToHashSet();
 
-    public static Call[] Finishing(string id, RegulationContent content) =>
+    public static Call[] BuildFinishCalls(string id, RegulationContent content) =>
         [
-            Update.With(id, Checked, content.Pages, content.BlankPages, content.Clauses),
-            ReferenceDataCache.Invalidating(),
+            Update.With(id, CheckedState, content.Pages, content.BlankPages, content.Clauses),
+            ReferenceDataCache.BuildInvalidateCall(),
         ];
 
     /// <summary>Deletes the clauses of a text, and records the reason as its state.</summary>
-    public static Call[] Refusing(string id, string state) => [Update.With(id, state, 0, 0, null)];
+    public static Call[] BuildRefuseCalls(string id, string state) => [Update.With(id, state, 0, 0, null)];
 
-    public static Call Adding(StoredRegulation regulation) => Describing(Add, regulation);
+    public static Call BuildAddCall(StoredRegulation regulation) => BindDetails(Add, regulation);
 
-    public static Call[] Correcting(StoredRegulation regulation) =>
-        [Describing(Correct, regulation), ReferenceDataCache.Invalidating()];
+    public static Call[] BuildCorrectCalls(StoredRegulation regulation) =>
+        [BindDetails(Correct, regulation), ReferenceDataCache.BuildInvalidateCall()];
 
     /// <summary>
     /// Builds the override that makes papers use this edition of a text from now on. The caller must hold the lock of
     /// the audit log.
     /// </summary>
     /// <param name="edition">null: the text is withdrawn</param>
-    public static async Task<Call> PuttingInForceAsync(
+    public static async Task<Call> BuildPutInForceCallAsync(
         ITransaction transaction,
         string id,
         UploadedEdition? edition,
@@ -123,16 +123,16 @@ public sealed class RegulationStore(IDatabase database)
     )
     {
         var last = 0;
-        await transaction.ReadAsync(OverrideStore.ReadingLast(found => last = found));
+        await transaction.ReadAsync(OverrideStore.BuildLastNumberQuery(found => last = found));
         var from = edition?.Edition.FirstDay ?? at.Day;
         var entry = new OverrideEntry(last + 1, UploadedEdition.Kind, id, from, To: null, edition?.ToJson())
         {
             At = at,
         };
-        return OverrideStore.Adding(entry, by);
+        return OverrideStore.BuildAddCall(entry, by);
     }
 
-    private static Call Describing(Statement statement, StoredRegulation regulation)
+    private static Call BindDetails(Statement statement, StoredRegulation regulation)
     {
         var (id, edition, replaces) = regulation;
         return statement.With(
@@ -147,14 +147,14 @@ public sealed class RegulationStore(IDatabase database)
         );
     }
 
-    public static Call Keeping(string id, string item) => Keep.With(id, item);
+    public static Call BuildKeepValueCall(string id, string item) => Keep.With(id, item);
 
-    public static Call[] Removing(string id) =>
-        [DeleteKept.With(id), Delete.With(id), ReferenceDataCache.Invalidating()];
+    public static Call[] BuildRemoveCalls(string id) =>
+        [DeleteKept.With(id), Delete.With(id), ReferenceDataCache.BuildInvalidateCall()];
 
-    public static Query Reading(Action<StoredRegulation> add) => new(ReadAll.With(), row => add(RegulationOf(row)));
+    public static Query BuildReadAllQuery(Action<StoredRegulation> add) => new(ReadAll.With(), row => add(RegulationOf(row)));
 
-    internal static Query ReadingReady(Action<StoredRegulation> add) =>
+    internal static Query BuildReadReadyQuery(Action<StoredRegulation> add) =>
         new(ReadReady.With(), row => add(RegulationOf(row)));
 
     private static StoredRegulation RegulationOf(Row row) =>
@@ -166,7 +166,7 @@ public sealed class RegulationStore(IDatabase database)
         {
             State = row.Text(8) switch
             {
-                Checked => StoredRegulation.Ready,
+                CheckedState => StoredRegulation.Ready,
                 StoredRegulation.Ready => StoredRegulation.Reading,
                 var other => other,
             },

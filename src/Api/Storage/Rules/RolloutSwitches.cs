@@ -51,8 +51,8 @@ public sealed record RolloutSwitches(ImmutableSortedDictionary<string, GroupSwit
 {
     public static readonly RolloutSwitches Untouched = new(ImmutableSortedDictionary<string, GroupSwitches>.Empty);
 
-    private const string Setting = "switchboard";
-    private static readonly Statement Read = new($"select value from settings where name = '{Setting}'");
+    private const string SettingName = "switchboard";
+    private static readonly Statement Read = new($"select value from settings where name = '{SettingName}'");
 
     [JsonIgnore]
     public bool IsUntouched => Groups.IsEmpty;
@@ -73,9 +73,9 @@ public sealed record RolloutSwitches(ImmutableSortedDictionary<string, GroupSwit
     }
 
     /// <summary>Finds nothing while the switchboard is untouched.</summary>
-    public static Query Reading(Action<RolloutSwitches> found) =>
+    public static Query BuildReadQuery(Action<RolloutSwitches> found) =>
         new(Read.With(), row => found(JsonSerializer.Deserialize<RolloutSwitches>(row.Text(0))!));
 
     /// <summary>The switchboard is reference data, so the same commit must invalidate the reference data.</summary>
-    public Call Storing() => SettingStore.Setting(Setting, JsonSerializer.Serialize(this));
+    public Call BuildStoreCall() => SettingStore.BuildSetCall(SettingName, JsonSerializer.Serialize(this));
 }

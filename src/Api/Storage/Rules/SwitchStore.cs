@@ -29,19 +29,19 @@ public static class SwitchStore
     );
 
     /// <summary>Fills in every procedure that has a switch; null: it is off.</summary>
-    public static Query All(Dictionary<string, SwitchOrder?> found) =>
+    public static Query BuildReadAllQuery(Dictionary<string, SwitchOrder?> found) =>
         new(Read.With(), row =>
             found[row.Text(0)[Prefix.Length..]] =
                 row.Text(1) == Off ? null : JsonSerializer.Deserialize<SwitchOrder>(row.Text(1))
         );
 
     /// <summary>Returns the call that switches off a workflow that is being published, or nothing if it needs no order.</summary>
-    public static IEnumerable<Call> OfNew(Definition definition) =>
+    public static IEnumerable<Call> BuildFirstPublicationCalls(Definition definition) =>
         definition.Start.ByOrder
             ? [SwitchOff.With(Prefix + definition.Id, Off, definition.Id, definition.VersionId)]
             : [];
 
     /// <summary>Touches no row when it is on already.</summary>
-    public static Call Setting(string procedure, SwitchOrder order) =>
+    public static Call BuildSwitchOnCall(string procedure, SwitchOrder order) =>
         SwitchOn.With(Prefix + procedure, JsonSerializer.Serialize(order), Off);
 }

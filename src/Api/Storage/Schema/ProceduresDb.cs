@@ -41,7 +41,7 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
     {
         modelBuilder.ApplyConfigurationsFromAssembly(typeof(ProceduresDb).Assembly);
         SnakeCase.Apply(modelBuilder);
-        RecordRow.Compute(modelBuilder.Entity<RecordRow>(), this is PostgresDb);
+        RecordRow.ConfigureComputedColumns(modelBuilder.Entity<RecordRow>(), this is PostgresDb);
         if (this is not PostgresDb)
             return;
         // Prefixes of paths and folded words are compared byte by byte, as SQLite does; then the indexes serve them.

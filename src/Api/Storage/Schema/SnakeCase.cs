@@ -21,8 +21,8 @@ internal static partial class SnakeCase
         }
     }
 
-    public static string Convert(string name) => Word().Replace(name, "_$0").TrimStart('_').ToLowerInvariant();
+    public static string Convert(string name) => WordPattern().Replace(name, "_$0").TrimStart('_').ToLowerInvariant();
 
     [GeneratedRegex("[A-Z][a-z0-9]*")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

@@ -55,7 +55,7 @@ internal sealed class SqlMigrations
     {
         await using var transaction = await connection.BeginTransactionAsync(cancel);
         await ExecuteAsync(transaction, prepareHistory, cancel);
-        var applied = await AppliedAsync(transaction, cancel);
+        var applied = await ListAppliedAsync(transaction, cancel);
         foreach (var id in Ids.Take(count).Except(applied))
         {
             await ExecuteAsync(transaction, SqlOf(id), cancel);
@@ -76,9 +76,9 @@ internal sealed class SqlMigrations
         return text.ReadToEnd();
     }
 
-    private static async Task<List<string>> AppliedAsync(DbTransaction transaction, CancellationToken cancel)
+    private static async Task<List<string>> ListAppliedAsync(DbTransaction transaction, CancellationToken cancel)
     {
-        await using var command = Command(transaction, """SELECT "MigrationId" FROM "__EFMigrationsHistory" """);
+        await using var command = CreateCommand(transaction, """SELECT "MigrationId" FROM "__EFMigrationsHistory" """);
         await using var reader = await command.ExecuteReaderAsync(cancel);
         var applied = new List<string>();
         while (await reader.ReadAsync(cancel))
@@ -88,11 +88,11 @@ internal sealed class SqlMigrations
 
     private static async Task ExecuteAsync(DbTransaction transaction, string sql, CancellationToken cancel)
     {
-        await using var command = Command(transaction, sql);
+        await using var command = CreateCommand(transaction, sql);
         await command.ExecuteNonQueryAsync(cancel);
     }
 
-    private static DbCommand Command(DbTransaction transaction, string sql)
+    private static DbCommand CreateCommand(DbTransaction transaction, string sql)
     {
         var command = transaction.Connection!.CreateCommand();
         command.Transaction = transaction;

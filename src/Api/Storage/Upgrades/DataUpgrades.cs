@@ -14,16 +14,16 @@ internal sealed class DataUpgrades(IDatabase database, SettingStore settings)
     public async Task RunAsync(CancellationToken cancel)
     {
         foreach (var log in (ChainedLog[])[AuditLog.Chain, AccessLog.Chain])
-            await RunIfAskedAsync($"unchained.{log.Table}", log.HashAllRowsAsync, cancel);
-        await RunIfAskedAsync("unsent-notices", UnsentNotices.LinkAsync, cancel);
-        await RunIfAskedAsync("earlier-numbers", EarlierNumbers.HoldAsync, cancel);
-        await new StoredSpelling(database, settings).RenewAsync(cancel);
+            await RunIfRequestedAsync($"unchained.{log.Table}", log.HashAllRowsAsync, cancel);
+        await RunIfRequestedAsync("unsent-notices", UnsentNotices.LinkAsync, cancel);
+        await RunIfRequestedAsync("earlier-numbers", EarlierNumbers.FillHeldNumbersAsync, cancel);
+        await new StoredSpelling(database, settings).RecomputeAsync(cancel);
     }
 
     /// <summary>
     /// A migration requests an upgrade step by writing a setting. The commit of that step removes the setting.
     /// </summary>
-    private async Task RunIfAskedAsync(string setting, Func<ITransaction, Task> step, CancellationToken cancel)
+    private async Task RunIfRequestedAsync(string setting, Func<ITransaction, Task> step, CancellationToken cancel)
     {
         if (await settings.GetAsync(setting, cancel) is null)
             return;

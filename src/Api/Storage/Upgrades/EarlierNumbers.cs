@@ -20,10 +20,10 @@ internal static class EarlierNumbers
         """
     );
 
-    public static async Task HoldAsync(ITransaction transaction)
+    public static async Task FillHeldNumbersAsync(ITransaction transaction)
     {
         await AuditLog.LockAsync(transaction);
-        await transaction.WriteAsync([Clear.With(), HeldNumbers.OfAllRecords]);
+        await transaction.WriteAsync([Clear.With(), HeldNumbers.FillFromAllRecordsCall]);
         var claimed = new HashSet<string>();
         for (var last = new PersonId(int.MinValue); ; )
         {
@@ -33,7 +33,7 @@ internal static class EarlierNumbers
             var calls = new List<Call>();
             foreach (var (person, record) in block)
                 if (HeldNumbers.KeyOf(record) is { } key)
-                    calls.Add(HeldNumbers.Adding(key, person, claims: record!.IsMember && claimed.Add(key)));
+                    calls.Add(HeldNumbers.BuildAddCall(key, person, claims: record!.IsMember && claimed.Add(key)));
             await transaction.WriteAsync(calls);
             last = block[^1].Person;
         }

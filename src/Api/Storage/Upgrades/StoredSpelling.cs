@@ -15,7 +15,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
     /// <summary>Increase it when <see cref="TextFolding"/>, <see cref="NameOrder"/> or <see cref="SubjectKeys"/> changes.</summary>
     private const string RulesVersion = "5";
-    private const string Setting = "spelling";
+    private const string SettingName = "spelling";
     private const int BlockSize = 2000;
 
     private static readonly Statement Persons = new(
@@ -44,7 +44,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     );
 
     // two open cases may get the same key, if earlier rules distinguished their people by letters that look the same
-    private static readonly Statement KeepSubject = new(
+    private static readonly Statement AddSubjectKey = new(
         """
         insert into open_subjects (procedure, subject_key, another, case_id)
         select $1:text, $2:bytes, coalesce((select max(another) + 1 from open_subjects where procedure = $1 and subject_key = $2), 0), $3:case
@@ -52,9 +52,9 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         """
     );
 
-    public async Task RenewAsync(CancellationToken cancel)
+    public async Task RecomputeAsync(CancellationToken cancel)
     {
-        if (await settings.GetAsync(Setting, cancel) == RulesVersion)
+        if (await settings.GetAsync(SettingName, cancel) == RulesVersion)
             return;
         await RunInBlocksAsync(
             new PersonId(int.MinValue),
@@ -78,12 +78,12 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             }));
         if (organisations.Count > 0)
             await database.WriteAsync(organisations, cancel);
-        await RunInBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
+        await RunInBlocksAsync(default(CaseId), Cases, row => row.Case(0), BuildCaseUpdateCalls, cancel);
         await database.WriteAsync([RefoldPapers.With()], cancel);
-        await settings.SetAsync(Setting, RulesVersion, cancel);
+        await settings.SetAsync(SettingName, RulesVersion, cancel);
     }
 
-    private IEnumerable<Call> OfCase(Row row)
+    private IEnumerable<Call> BuildCaseUpdateCalls(Row row)
     {
         // if the case has a title, the subject's name follows it in the search column
         var beginning = TextFolding.Fold($"{row.Text(1)} {row.DecryptedText(2)}");
@@ -98,7 +98,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             row.DecryptedBytesOrNull(4) is { } first
             && CaseJson.ReadEvents(Packed.Open(first)).OfType<CaseOpened>().FirstOrDefault() is { } opened
         )
-            yield return KeepSubject.With(
+            yield return AddSubjectKey.With(
                 opened.Procedure,
                 Concealed.SubjectKey(
                     opened.Procedure,
@@ -111,22 +111,22 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     private async Task RunInBlocksAsync<TId>(
         TId last,
         Statement read,
-        Func<Row, TId> id,
-        Func<Row, IEnumerable<Call>> renew,
+        Func<Row, TId> idOf,
+        Func<Row, IEnumerable<Call>> buildUpdates,
         CancellationToken cancel
     )
         where TId : struct
     {
-        for (var found = BlockSize; found == BlockSize; )
+        for (var rowsInBlock = BlockSize; rowsInBlock == BlockSize; )
         {
-            found = 0;
+            rowsInBlock = 0;
             var calls = new List<Call>();
             var next = last;
             await database.ReadAsync(cancel, new Query(read.With(last, BlockSize), row =>
                 {
-                    found++;
-                    next = id(row);
-                    calls.AddRange(renew(row));
+                    rowsInBlock++;
+                    next = idOf(row);
+                    calls.AddRange(buildUpdates(row));
                 }));
             try
             {
@@ -136,7 +136,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             }
             catch (LostRaceException)
             {
-                found = BlockSize; // another host wrote these rows first, so read the same block again
+                rowsInBlock = BlockSize; // another host wrote these rows first, so read the same block again
             }
         }
     }

@@ -10,7 +10,7 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
 {
     private const string Prefix = Figure.Admitted,
         Readmitted = Prefix + ".again",
-        Union = Prefix + ".youth-union",
+        YouthUnion = Prefix + ".youth-union",
         Religion = Prefix + ".religion",
         Education = Prefix + ".education-",
         Admitting = "grassroots.admitting",
@@ -22,7 +22,7 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
             new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
             new(Religion, new("Có tôn giáo", "Religious affiliation"), 1),
-            new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Youth Union members"), 1),
+            new(YouthUnion, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Youth Union members"), 1),
             new(Readmitted, new("Kết nạp lại", "Readmitted"), 1),
             .. MemberLines.ListForAges(Prefix, context),
             new(null, new("Trình độ học vấn", "Education")),
@@ -37,36 +37,36 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         var people = unit.Moves.AdmittedIn(unit.Unit);
-        var known = unit.IsCountKnown(people.Count);
+        var isKnown = unit.IsCountKnown(people.Count);
         CountedMember[] members = [.. people.Select(move => move.Who)];
-        MemberLines.Count(Prefix, members, unit, known, tally);
+        MemberLines.Count(Prefix, members, unit, isKnown, tally);
         tally.Set(
             Figure.AdmittedDecided,
             unit.Moves.Count(unit.Unit, UnitMoves.Decided),
             unit.IsCountKnown(unit.Moves.Count(unit.Unit, UnitMoves.Decided))
         );
-        DetailGroup.Work.Count(Prefix, members, known, tally);
-        tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), known);
+        DetailGroup.Work.Count(Prefix, members, isKnown, tally);
+        tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), isKnown);
 
         AdmittedPerson?[] answers = [.. people.Select(move => unit.Admissions.GetValueOrDefault(move.Person))];
         tally.Set(
-            Union,
+            YouthUnion,
             answers.Count(admitted => admitted?.YouthUnion == true),
-            known && answers.All(admitted => admitted?.YouthUnion is not null)
+            isKnown && answers.All(admitted => admitted?.YouthUnion is not null)
         );
         tally.Set(
             Religion,
             answers.Count(admitted =>
                 admitted is { Religion: { Length: > 0 } words } && !CountedDetails.IsNoReligion(words)
             ),
-            known && answers.All(admitted => admitted?.Religion is not null)
+            isKnown && answers.All(admitted => admitted?.Religion is not null)
         );
-        var isEducationKnown = known && answers.All(admitted => admitted?.Education is not null);
+        var isEducationKnown = isKnown && answers.All(admitted => admitted?.Education is not null);
         foreach (var (id, _) in EducationLevels.All)
             tally.Set(Education + id, answers.Count(admitted => admitted?.Education == id), isEducationKnown);
 
         var grassroots = unit.Organisations.Count(organisation => OrganisationTypes.IsGrassroots(organisation.Type));
-        tally.Set(Admitting, unit.GrassrootsAdmitting, known);
-        tally.Set(NotAdmitting, Math.Max(0, grassroots - unit.GrassrootsAdmitting), known);
+        tally.Set(Admitting, unit.GrassrootsAdmitting, isKnown);
+        tally.Set(NotAdmitting, Math.Max(0, grassroots - unit.GrassrootsAdmitting), isKnown);
     }
 }

@@ -74,9 +74,9 @@ internal sealed record DetailGroup(
     public static readonly ImmutableArray<DetailGroup> All = [Work, Schooling, Degree, Theory, Religion];
 
     /// <summary>Returns the figure for the unknown values beside a line; null if no detail fills that line.</summary>
-    public static string? UnknownBeside(string figure) =>
+    public static string? FindUnknownFigure(string figure) =>
         figure.Split('.') is [var people, var suffix]
-            ? All.FirstOrDefault(group => group.Lines.Any(line => line.Suffix == suffix))?.Unknown(people)
+            ? All.FirstOrDefault(group => group.Lines.Any(line => line.Suffix == suffix))?.UnknownFigureOf(people)
             : null;
 
     /// <param name="figure">the people to count: "members", "admitted"</param>
@@ -84,15 +84,15 @@ internal sealed record DetailGroup(
     {
         foreach (var (suffix, _, name) in Lines)
             yield return new($"{figure}.{suffix}", name, 1);
-        if (context.Shown.Contains(Unknown(figure)))
-            yield return new(Unknown(figure), UnknownName, 1) { IsRare = true };
+        if (context.Shown.Contains(UnknownFigureOf(figure)))
+            yield return new(UnknownFigureOf(figure), UnknownName, 1) { IsRare = true };
     }
 
     /// <summary>
     /// Counts the lines of this group. If a unit's member list has no detail columns, the details of a few admitted
     /// members do not represent the unit. Its lines then stay unknown, so they can be entered by hand.
     /// </summary>
-    public void Count(string figure, IReadOnlyCollection<CountedMember> people, bool known, FormTally tally)
+    public void Count(string figure, IReadOnlyCollection<CountedMember> people, bool isKnown, FormTally tally)
     {
         var counts = people
             .Select(member => member.Details)
@@ -101,11 +101,11 @@ internal sealed record DetailGroup(
             .ToDictionary();
         var withDetails = counts.Values.Sum();
         var understood = withDetails - counts.GetValueOrDefault("");
-        var isKept = people.Count == 0 || (understood > 0 && withDetails * 2 > people.Count);
+        var hasEnoughDetails = people.Count == 0 || (understood > 0 && withDetails * 2 > people.Count);
         foreach (var (suffix, line, _) in Lines)
-            tally.Set($"{figure}.{suffix}", counts.GetValueOrDefault(line), known && isKept);
-        tally.Set(Unknown(figure), people.Count - understood, known && isKept);
+            tally.Set($"{figure}.{suffix}", counts.GetValueOrDefault(line), isKnown && hasEnoughDetails);
+        tally.Set(UnknownFigureOf(figure), people.Count - understood, isKnown && hasEnoughDetails);
     }
 
-    private string Unknown(string figure) => $"{figure}.{Id}-unknown";
+    private string UnknownFigureOf(string figure) => $"{figure}.{Id}-unknown";
 }

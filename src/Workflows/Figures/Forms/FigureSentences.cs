@@ -50,7 +50,7 @@ public static class FigureSentences
         {
             (0, _) or (_, null) => now.Words.Vi,
             ({ } n, var percent) when line.Figure.HasTarget =>
-                $"{FigureNumber.Written(n)}, đạt {percent} chỉ tiêu năm ({now.Words.Vi})",
+                $"{FigureNumber.FormatVietnamese(n)}, đạt {percent} chỉ tiêu năm ({now.Words.Vi})",
             var (_, percent) => $"{now.Words.Vi}, đạt {percent}",
         };
         // the change of a share is not given, because its counts alone are not comparable

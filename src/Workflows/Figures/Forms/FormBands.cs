@@ -11,17 +11,17 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
         JoinedRule = "figures.joined";
 
     /// <summary>Reads the groups from the rules of a day.</summary>
-    public static FormBands On(RuleBook rules, DateOnly day, string? province) =>
+    public static FormBands ReadFromRules(RuleBook rules, DateOnly day, string? province) =>
         new(
             [
-                .. Items(rules, AgesRule, day, province)
+                .. ReadListRule(rules, AgesRule, day, province)
                     .Select(item => int.Parse(item, NumberStyles.None, CultureInfo.InvariantCulture))
                     .Order(),
             ],
-            [.. Items(rules, JoinedRule, day, province).Select(item => Dates.ParseIso(item)).Order()]
+            [.. ReadListRule(rules, JoinedRule, day, province).Select(item => Dates.ParseIso(item)).Order()]
         );
 
-    private static ImmutableArray<string> Items(RuleBook rules, string id, DateOnly day, string? province) =>
+    private static ImmutableArray<string> ReadListRule(RuleBook rules, string id, DateOnly day, string? province) =>
         rules.GetValue(id, day, province).Content is ListRule list ? list.Items : [];
 
     /// <summary>All age groups, each with the suffix of its figure id.</summary>
@@ -42,7 +42,7 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
             .. Joined
                 .Take(1)
                 .Select(first =>
-                    ("joined-before", new Text($"Vào Đảng trước {Written(first)}", $"Joined before {Written(first)}"))
+                    ("joined-before", new Text($"Vào Đảng trước {FormatDate(first)}", $"Joined before {FormatDate(first)}"))
                 ),
             .. Joined.Select(
                 (first, at) =>
@@ -50,10 +50,10 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
                         JoinedId(first),
                         at + 1 < Joined.Length
                             ? new Text(
-                                $"Từ {Written(first)} đến {Written(Joined[at + 1].AddDays(-1))}",
-                                $"{Written(first)} to {Written(Joined[at + 1].AddDays(-1))}"
+                                $"Từ {FormatDate(first)} đến {FormatDate(Joined[at + 1].AddDays(-1))}",
+                                $"{FormatDate(first)} to {FormatDate(Joined[at + 1].AddDays(-1))}"
                             )
-                            : new Text($"Từ {Written(first)}", $"Since {Written(first)}")
+                            : new Text($"Từ {FormatDate(first)}", $"Since {FormatDate(first)}")
                     )
             ),
         ];
@@ -72,5 +72,5 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
     private static string JoinedId(DateOnly first) =>
         string.Create(CultureInfo.InvariantCulture, $"joined-{first:yyyy-MM-dd}");
 
-    private static string Written(DateOnly day) => day.ToString("d-M-yyyy", CultureInfo.InvariantCulture);
+    private static string FormatDate(DateOnly day) => day.ToString("d-M-yyyy", CultureInfo.InvariantCulture);
 }

@@ -32,9 +32,9 @@ public sealed record KindForm()
             yield return new(part.Id, part.Name) { Mark = $"{at + 1}" };
             foreach (var (id, name) in OrganisationKinds.All)
                 yield return new($"{part.Id}.{id}", name, 1);
-            if (context.Shown.Contains($"{part.Id}.{OrganisationKinds.Unsaid}"))
+            if (context.Shown.Contains($"{part.Id}.{OrganisationKinds.Unspecified}"))
                 yield return new(
-                    $"{part.Id}.{OrganisationKinds.Unsaid}",
+                    $"{part.Id}.{OrganisationKinds.Unspecified}",
                     new("Chưa ghi loại hình", "Type not recorded"),
                     1
                 )
@@ -60,7 +60,7 @@ public sealed record KindForm()
                 Add(part.Id, kind, 1);
         }
         foreach (var (cell, count) in unit.Members.CountBy(member => member.Cell))
-            Add(Members, kinds.GetValueOrDefault(cell, OrganisationKinds.Unsaid), count);
+            Add(Members, kinds.GetValueOrDefault(cell, OrganisationKinds.Unspecified), count);
 
         void Add(string part, string kind, int count)
         {

@@ -30,29 +30,29 @@ internal static class MemberLines
         string figure,
         IReadOnlyCollection<CountedMember> people,
         UnitFacts unit,
-        bool known,
+        bool isKnown,
         FormTally tally
     )
     {
-        tally.Set(figure, people.Count, known);
-        tally.Set(figure + Women, people.Count(member => member.Sex == "female"), known);
-        tally.Set(figure + Minority, people.Count(IsOfMinority), known);
+        tally.Set(figure, people.Count, isKnown);
+        tally.Set(figure + Women, people.Count(member => member.Sex == "female"), isKnown);
+        tally.Set(figure + Minority, people.Count(IsOfMinority), isKnown);
         foreach (var (id, _) in unit.Bands.AgeGroups)
-            tally.Set($"{figure}.{id}", 0, known);
+            tally.Set($"{figure}.{id}", 0, isKnown);
         var years = 0L;
         var peopleWithAge = 0L;
         foreach (var (age, count) in people.CountBy(member => member.AgeOn(unit.On) ?? UnknownAge))
         {
             if (age == UnknownAge)
             {
-                tally.Add($"{figure}.age-unknown", known, count);
+                tally.Add($"{figure}.age-unknown", isKnown, count);
                 continue;
             }
-            tally.Add($"{figure}.{unit.Bands.GroupOf(age)}", known, count);
+            tally.Add($"{figure}.{unit.Bands.GroupOf(age)}", isKnown, count);
             years += (long)age * count;
             peopleWithAge += count;
         }
-        tally.Set(figure + Ages, years, known, peopleWithAge);
+        tally.Set(figure + Ages, years, isKnown, peopleWithAge);
     }
 
     private static bool IsOfMinority(CountedMember member) => member.Ethnicity.Length > 0 && member.Ethnicity != Kinh;

@@ -13,7 +13,7 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
     /// </summary>
     public const string Adjusted = "members.adjusted";
 
-    private static readonly ImmutableArray<(string Figure, string Kind, Text Name)> In =
+    private static readonly ImmutableArray<(string Figure, string Kind, Text Name)> IncreaseLines =
 
         [
             (Figure.Admitted, MemberMoves.Admitted, new("Kết nạp", "Admitted")),
@@ -29,7 +29,7 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
             ),
             ("members.restored", MemberMoves.Restored, new("Khôi phục đảng tịch", "Reinstated")),
         ],
-        Out =
+        DecreaseLines =
 
         [
             ("members.deceased", MemberMoves.Deceased, new("Từ trần", "Deceased")),
@@ -42,35 +42,35 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
                 UnitMoves.DepartedWithin,
                 new("Chuyển đi đảng bộ khác trong tỉnh", "Transferred out within the province")
             ),
-            (Others, MemberMoves.OffList, new("Lý do khác", "Other reasons")),
+            (OtherReasons, MemberMoves.OffList, new("Lý do khác", "Other reasons")),
         ];
 
     public const string Expelled = "members.expelled";
-    private const string Others = "members.off-list",
-        OfProbationers = Figure.StruckOff + ".probationary";
+    private const string OtherReasons = "members.off-list",
+        StruckOffProbationers = Figure.StruckOff + ".probationary";
 
     /// <summary>The figures that are added to the opening figure, and those that are subtracted from it.</summary>
-    public static readonly ImmutableArray<string> Increases = [.. In.Select(figure => figure.Figure)],
-        Decreases = [.. Out.Select(figure => figure.Figure)];
+    public static readonly ImmutableArray<string> Increases = [.. IncreaseLines.Select(figure => figure.Figure)],
+        Decreases = [.. DecreaseLines.Select(figure => figure.Figure)];
 
     /// <summary>Checks whether a figure is part of the balance: the opening figure, an increase or a decrease.</summary>
-    public static bool IsPart(string figure) =>
+    public static bool IsPartOfBalance(string figure) =>
         figure == Opening || Increases.Contains(figure) || Decreases.Contains(figure);
 
     /// <summary>
     /// Checks whether a figure counts moves between organisations of the province. For the organisation above both, these are not moves.
     /// </summary>
-    public static bool IsWithin(string figure) =>
-        In.Concat(Out)
+    public static bool IsMoveWithinProvince(string figure) =>
+        IncreaseLines.Concat(DecreaseLines)
             .Any(entry => entry.Figure == figure && entry.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
 
     public override IEnumerable<FormRow> Rows(ReportFormContext context) =>
         [
             new(Opening, new("Đảng viên đầu kỳ", "Members at start of period")) { Mark = "A" },
             new(Increase, new("Tăng trong kỳ", "Increase in the period")) { Mark = "B", Sum = Increases },
-            .. In.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
+            .. IncreaseLines.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
             new(Decrease, new("Giảm trong kỳ", "Decrease in the period")) { Mark = "C", Sum = Decreases },
-            .. Out.Where(figure => figure.Figure != Others || context.Shown.Contains(Others))
+            .. DecreaseLines.Where(figure => figure.Figure != OtherReasons || context.Shown.Contains(OtherReasons))
                 .SelectMany((figure, at) => DecreaseRows(figure.Figure, figure.Name, at)),
             .. context.Shown.Contains(Adjusted)
                 ?
@@ -87,15 +87,15 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
 
     private static IEnumerable<FormRow> DecreaseRows(string figure, Text name, int at)
     {
-        yield return new(figure, name, 1) { Mark = $"{at + 1}", IsRare = figure == Others };
+        yield return new(figure, name, 1) { Mark = $"{at + 1}", IsRare = figure == OtherReasons };
         if (figure == Figure.StruckOff)
-            yield return new(OfProbationers, new("Trong đó: đảng viên dự bị", "Of whom: probationary members"), 2);
+            yield return new(StruckOffProbationers, new("Trong đó: đảng viên dự bị", "Of whom: probationary members"), 2);
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         tally.Set(Opening, unit.Opening, unit.IsOpeningKnown);
-        foreach (var (figure, kind, _) in In.Concat(Out))
+        foreach (var (figure, kind, _) in IncreaseLines.Concat(DecreaseLines))
         {
             var count =
                 unit.Moves.Count(unit.Unit, kind)
@@ -106,10 +106,10 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
                     _ => 0,
                 };
             // the line for rare reasons appears only when there is such a case
-            if (figure != Others || count > 0)
+            if (figure != OtherReasons || count > 0)
                 tally.Set(figure, count, unit.IsCountKnown(count));
         }
         var probationers = unit.Moves.Count(unit.Unit, MemberMoves.StruckOffProbationary);
-        tally.Set(OfProbationers, probationers, unit.IsCountKnown(probationers));
+        tally.Set(StruckOffProbationers, probationers, unit.IsCountKnown(probationers));
     }
 }

@@ -35,13 +35,13 @@ public sealed class PeriodBook
     private readonly FrozenDictionary<OrganisationId, int> openingCounts;
     private readonly ILookup<OrganisationId, NotedFigure> noted;
     private readonly UnitMoves moves;
-    private readonly Dictionary<OrganisationId, IReadOnlyDictionary<string, CountedFigure>> counted = [];
-    private readonly Dictionary<OrganisationId, DateOnly?> begins = [];
+    private readonly Dictionary<OrganisationId, IReadOnlyDictionary<string, CountedFigure>> figuresByUnit = [];
+    private readonly Dictionary<OrganisationId, DateOnly?> firstDayByCell = [];
 
     public PeriodBook(PeriodFacts facts)
     {
         this.facts = facts;
-        openingCounts = Opening().ToFrozenDictionary();
+        openingCounts = CountOpeningMembers().ToFrozenDictionary();
         noted = facts.Noted.ToLookup(figure => figure.Place);
         moves = UnitMoves.From(facts.Members, facts.Period, facts.Tree);
     }
@@ -53,7 +53,7 @@ public sealed class PeriodBook
     /// <summary>Every figure of every form for an organisation and all below it.</summary>
     public IReadOnlyDictionary<string, CountedFigure> Count(OrganisationId unit)
     {
-        if (counted.TryGetValue(unit, out var known))
+        if (figuresByUnit.TryGetValue(unit, out var known))
             return known;
         var tree = facts.Tree;
         OrganisationId[] within = [.. tree.WithinAt(unit, facts.On)],
@@ -68,7 +68,7 @@ public sealed class PeriodBook
         {
             Members = MembersOf(within),
             Opening = withinAtStart.Sum(organisation => openingCounts.GetValueOrDefault(organisation)),
-            Begins = facts.Members.Begins(within.Union(withinAtStart)),
+            Begins = facts.Members.FirstKnownDay(within.Union(withinAtStart)),
             Moves = moves,
             Organisations =
             [
@@ -93,7 +93,7 @@ public sealed class PeriodBook
         var tally = new FormTally();
         foreach (var form in ReportForm.All)
             form.Count(unitFacts, tally);
-        return counted[unit] = tally.ToFigures();
+        return figuresByUnit[unit] = tally.ToFigures();
     }
 
     /// <summary>
@@ -115,7 +115,7 @@ public sealed class PeriodBook
     /// Counts each cell's members at the start of the period. Uses the day before, or the cell's first list if that starts on the first
     /// day.
     /// </summary>
-    private Dictionary<OrganisationId, int> Opening()
+    private Dictionary<OrganisationId, int> CountOpeningMembers()
     {
         var first = facts.Period.First;
         var listed = facts
@@ -135,7 +135,7 @@ public sealed class PeriodBook
     }
 
     private bool BeginsOn(OrganisationId cell, DateOnly day) =>
-        begins.TryGetValue(cell, out var known) ? known == day : (begins[cell] = facts.Members.Begins([cell])) == day;
+        firstDayByCell.TryGetValue(cell, out var known) ? known == day : (firstDayByCell[cell] = facts.Members.FirstKnownDay([cell])) == day;
 
     private OrganisationId GrassrootsOf(MemberMove move) =>
         facts

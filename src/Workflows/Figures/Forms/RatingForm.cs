@@ -39,7 +39,7 @@ public sealed record RatingForm() : ReportForm(6, new("Kết quả đánh giá, 
                     tally.Set(
                         FigureOf(rated, grade),
                         unit.Noted.GetValueOrDefault(FigureOf(rated, grade)),
-                        known: true
+                        isKnown: true
                     );
     }
 }

@@ -7,32 +7,32 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
         Badges = "badges",
         Cards = "cards";
 
-    private static readonly ImmutableArray<(string Id, Text Name)> Forms =
+    private static readonly ImmutableArray<(string Id, Text Name)> AwardTypes =
         [("certificate", new("Giấy khen", "Certificates")), ("diploma", new("Bằng khen", "Certificates of merit"))],
-        Objects =
+        Recipients =
 
         [
             ("organisation", new("Khen thưởng tổ chức đảng", "Awards to organisations")),
             ("member", new("Khen thưởng đảng viên", "Awards to members")),
         ];
 
-    public static string AwardOf(bool organisation, string form) =>
-        $"{Award}{(organisation ? "organisation" : "member")}.{form}";
+    public static string AwardOf(bool isOrganisation, string form) =>
+        $"{Award}{(isOrganisation ? "organisation" : "member")}.{form}";
 
     public static string BadgeOf(int years) => string.Create(CultureInfo.InvariantCulture, $"{Badges}.{years}");
 
-    public static string CardsOf(bool again) => again ? Cards + ".again" : Cards + ".first";
+    public static string CardsOf(bool isReplacement) => isReplacement ? Cards + ".again" : Cards + ".first";
 
     public override IEnumerable<FormRow> Rows(ReportFormContext context)
     {
-        foreach (var (at, (awarded, name)) in Objects.Index())
+        foreach (var (at, (awarded, name)) in Recipients.Index())
         {
             yield return new(Award + awarded, name)
             {
                 Mark = $"{at + 1}",
-                Sum = [.. Forms.Select(form => $"{Award}{awarded}.{form.Id}")],
+                Sum = [.. AwardTypes.Select(form => $"{Award}{awarded}.{form.Id}")],
             };
-            foreach (var (form, formName) in Forms)
+            foreach (var (form, formName) in AwardTypes)
                 yield return new($"{Award}{awarded}.{form}", formName, 1);
         }
         yield return new(Badges, new("Tặng Huy hiệu Đảng", "Party badges")) { Mark = "3" };
@@ -58,8 +58,8 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         foreach (
-            var figure in Objects
-                .SelectMany(kind => Forms.Select(form => $"{Award}{kind.Id}.{form.Id}"))
+            var figure in Recipients
+                .SelectMany(kind => AwardTypes.Select(form => $"{Award}{kind.Id}.{form.Id}"))
                 .Concat([CardsOf(false), CardsOf(true)])
         )
             Set(figure, unit.Noted.GetValueOrDefault(figure));

@@ -17,11 +17,11 @@ internal sealed class FormTally
     private readonly Dictionary<string, CountedFigure> figures = new(StringComparer.Ordinal);
 
     /// <summary>Sets a line that appears even when it is zero.</summary>
-    public void Set(string figure, long n, bool known, long? of = null) => figures[figure] = new(n, of, known);
+    public void Set(string figure, long count, bool isKnown, long? of = null) => figures[figure] = new(count, of, isKnown);
 
     /// <summary>Adds to a line that appears only when it counts somebody.</summary>
-    public void Add(string figure, bool known, long n = 1) =>
-        figures[figure] = new(figures.GetValueOrDefault(figure).N + n, null, known);
+    public void Add(string figure, bool isKnown, long count = 1) =>
+        figures[figure] = new(figures.GetValueOrDefault(figure).N + count, null, isKnown);
 
     public IReadOnlyDictionary<string, CountedFigure> ToFigures() => figures;
 }

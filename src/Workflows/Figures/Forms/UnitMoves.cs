@@ -28,13 +28,13 @@ public sealed class UnitMoves
         foreach (var move in ofPeriod.Moves)
         {
             if (move.Kind == MemberMoves.Moved)
-                moves.Move(PathOf(move.From), PathOf(move.To), 1);
+                moves.CountMove(PathOf(move.From), PathOf(move.To), 1);
             else
                 foreach (var unit in PathOf(move.Cell))
                 {
                     moves.Add(unit, move.Kind, 1);
                     if (move.Kind == MemberMoves.Admitted)
-                        moves.AdmittedTo(unit).Add(move);
+                        moves.GetOrCreateAdmittedList(unit).Add(move);
                 }
 
             OrganisationId[] PathOf(OrganisationId? cell) =>
@@ -53,7 +53,7 @@ public sealed class UnitMoves
                 .Distinct()
         )
         foreach (var (cell, count) in members.On(day.AddDays(-1)).CountBy(member => member.Cell))
-            moves.Move(PathToRoot(directory, cell, day.AddDays(-1)), PathToRoot(directory, cell, day), count);
+            moves.CountMove(PathToRoot(directory, cell, day.AddDays(-1)), PathToRoot(directory, cell, day), count);
         return moves;
     }
 
@@ -65,7 +65,7 @@ public sealed class UnitMoves
     private static OrganisationId[] PathToRoot(OrganisationDirectory directory, OrganisationId cell, DateOnly day) =>
         directory.Find(cell) is null ? [] : [cell, .. directory.AncestorsAt(cell, day)];
 
-    private void Move(OrganisationId[] from, OrganisationId[] to, long count)
+    private void CountMove(OrganisationId[] from, OrganisationId[] to, long count)
     {
         if (from.AsSpan().SequenceEqual(to))
             return;
@@ -77,6 +77,6 @@ public sealed class UnitMoves
 
     private void Add(OrganisationId unit, string kind, long count) => counts[(unit, kind)] = Count(unit, kind) + count;
 
-    private List<MemberMove> AdmittedTo(OrganisationId unit) =>
+    private List<MemberMove> GetOrCreateAdmittedList(OrganisationId unit) =>
         admitted.TryGetValue(unit, out var known) ? known : admitted[unit] = [];
 }

@@ -14,8 +14,8 @@ public sealed record LockDecision(
 /// </summary>
 public static class FigureLocking
 {
-    /// <param name="forThoseBelow">also locks the organisations below that have not locked yet</param>
-    public static LockDecision Decide(ReportBook book, OrganisationId unit, bool forThoseBelow, DateOnly today)
+    /// <param name="includeUnitsBelow">also locks the organisations below that have not locked yet</param>
+    public static LockDecision Decide(ReportBook book, OrganisationId unit, bool includeUnitsBelow, DateOnly today)
     {
         var tree = book.Register.Tree;
         var period = book.Register.Period;
@@ -25,7 +25,7 @@ public static class FigureLocking
                 $"Kỳ này đến hết ngày {period.Last.Print()} mới chốt được.",
                 $"This period can be locked after {period.Last.Print()}."
             );
-        if (!ReportingUnits.Reports(unit, tree, period.Last))
+        if (!ReportingUnits.IsReportingUnit(unit, tree, period.Last))
             return Refuse(
                 "does-not-report",
                 $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
@@ -33,8 +33,8 @@ public static class FigureLocking
             );
         if (book.IsLocked(unit))
             return Refuse("locked", "Số liệu kỳ này đã chốt.", "The figures for this period are already locked.");
-        OrganisationId[] open = [.. OpenBelow(book, unit)];
-        if (open.Length > 0 && !forThoseBelow)
+        OrganisationId[] open = [.. UnlockedBelow(book, unit)];
+        if (open.Length > 0 && !includeUnitsBelow)
         {
             var direct = book.Below(unit).ToArray();
             var unlockedCount = direct.Count(organisation => !book.IsLocked(organisation));
@@ -52,7 +52,7 @@ public static class FigureLocking
             );
         }
         foreach (var organisation in open.Append(unit))
-            if (FaultOf(book, organisation) is { } fault)
+            if (FindLockProblem(book, organisation) is { } fault)
                 return Refuse(
                     "does-not-add-up",
                     $"{tree.NameOf(organisation)}: {fault.Vi}",
@@ -62,13 +62,13 @@ public static class FigureLocking
     }
 
     /// <summary>Returns the organisations below that have not locked their figures, the lowest first.</summary>
-    public static IEnumerable<OrganisationId> OpenBelow(ReportBook book, OrganisationId unit) =>
+    public static IEnumerable<OrganisationId> UnlockedBelow(ReportBook book, OrganisationId unit) =>
         book.Below(unit)
             .Where(organisation => !book.IsLocked(organisation))
-            .SelectMany(organisation => OpenBelow(book, organisation).Append(organisation));
+            .SelectMany(organisation => UnlockedBelow(book, organisation).Append(organisation));
 
     /// <summary>Why an organisation's figures cannot be locked; null: they can.</summary>
-    public static Text? FaultOf(ReportBook book, OrganisationId unit)
+    public static Text? FindLockProblem(ReportBook book, OrganisationId unit)
     {
         var figures = book.GetFigures(unit);
         if (!figures.GetValueOrDefault(Figure.Members).IsKnown)

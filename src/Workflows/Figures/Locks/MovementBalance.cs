@@ -23,7 +23,7 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
                     "Chưa có số đảng viên đầu kỳ.",
                     "The number of members at the start of the period is unknown."
                 );
-            var sum = new Text(Sum(opening, Language.Vietnamese), Sum(opening, Language.English));
+            var sum = new Text(FormatSum(opening, Language.Vietnamese), FormatSum(opening, Language.English));
             return Off == 0
                 ? sum
                 : new(
@@ -48,7 +48,7 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
         long Count(string figure) => figures.GetValueOrDefault(figure).N ?? 0;
     }
 
-    private string Sum(long opening, Language language) =>
+    private string FormatSum(long opening, Language language) =>
         $"{language.Number(opening)} + {language.Number(Increase)} − {language.Number(Decrease)} = "
         + language.Number(opening + Increase - Decrease);
 }

@@ -23,7 +23,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
 {
     private readonly Dictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>> reported = [];
     private readonly Dictionary<OrganisationId, bool> differing = [];
-    private readonly ILookup<OrganisationId, OrganisationId> merged = Merged(register, facts);
+    private readonly ILookup<OrganisationId, OrganisationId> merged = FindMergedUnits(register, facts);
 
     public PeriodBook Register => register;
 
@@ -62,7 +62,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     /// <summary>
     /// Returns by how much today's count exceeds the locked figure. Null if it is not locked, has not changed, or was entered by hand.
     /// </summary>
-    public long? Later(OrganisationId unit, string figure) =>
+    public long? ChangeSinceLocking(OrganisationId unit, string figure) =>
         figure != MovementForm.Opening
         && facts.Locked.TryGetValue(unit, out var locked)
         && locked.GetValueOrDefault(figure).N is { } lockedCount
@@ -74,20 +74,20 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
             : null;
 
     /// <summary>Returns the entry of a number that was entered by hand, with its source.</summary>
-    public FigureEntry? Typed(OrganisationId unit, string figure) =>
+    public FigureEntry? FindManualEntry(OrganisationId unit, string figure) =>
         facts.Typed[unit].LastOrDefault(entry => entry.Figure == figure);
 
     private Dictionary<string, FigureNumber> Compute(OrganisationId unit)
     {
         var counted = register.Count(unit);
         var figures = counted.ToDictionary(pair => pair.Key, pair => pair.Value.Number, StringComparer.Ordinal);
-        OrganisationId[] below = [.. Below(unit).Concat(merged[unit]).Where(Differs)];
+        OrganisationId[] below = [.. Below(unit).Concat(merged[unit]).Where(MayDifferFromRegister)];
         var unitsBelow = Below(unit).Count();
         foreach (
             var figure in below
                 .SelectMany(organisation => GetFigures(organisation).Keys)
                 .Distinct()
-                .Where(figure => AddsUp(figure, counted))
+                .Where(figure => IsSumOfUnitsBelow(figure, counted))
                 .ToArray()
         )
         {
@@ -115,17 +115,17 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         {
             figures[entry.Figure] = new(entry.Number, figures.GetValueOrDefault(entry.Figure).Of);
             // a count by hand includes the members about whom the register knows nothing
-            if (DetailGroup.UnknownBeside(entry.Figure) is { } unknown)
+            if (DetailGroup.FindUnknownFigure(entry.Figure) is { } unknown)
                 figures[unknown] = new(0);
         }
         if (facts.Closed.TryGetValue(unit, out var closed))
             figures[MovementForm.Opening] = new(closed);
         // if increases or decreases were entered by hand, they must add up without an adjustment
         if (
-            !facts.Typed[unit].Any(entry => MovementForm.IsPart(entry.Figure))
-            && MovementBalance.Build(figures).Off is not (null or 0) and var off
+            !facts.Typed[unit].Any(entry => MovementForm.IsPartOfBalance(entry.Figure))
+            && MovementBalance.Build(figures).Off is not (null or 0) and var difference
         )
-            figures[MovementForm.Adjusted] = new(off);
+            figures[MovementForm.Adjusted] = new(difference);
         return figures;
     }
 
@@ -133,13 +133,13 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     /// Checks whether a figure is the sum of the same figure in the organisations below. Moves within the province are not, because some
     /// are between those organisations. The board's own figures are counted separately.
     /// </summary>
-    private static bool AddsUp(string figure, IReadOnlyDictionary<string, CountedFigure> counted) =>
-        !MovementForm.IsWithin(figure)
+    private static bool IsSumOfUnitsBelow(string figure, IReadOnlyDictionary<string, CountedFigure> counted) =>
+        !MovementForm.IsMoveWithinProvince(figure)
         && figure != MovementForm.Adjusted
         && (counted.ContainsKey(figure) || Figure.Find(figure) is null);
 
     /// <summary>Checks whether an organisation's report may differ from what the register counts today.</summary>
-    private bool Differs(OrganisationId unit) =>
+    private bool MayDifferFromRegister(OrganisationId unit) =>
         differing.TryGetValue(unit, out var known)
             ? known
             : differing[unit] =
@@ -147,28 +147,28 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
                 || facts.Typed[unit].Any()
                 || facts.Closed.ContainsKey(unit)
                 || merged[unit].Any()
-                || Below(unit).Any(Differs);
+                || Below(unit).Any(MayDifferFromRegister);
 
     /// <summary>
     /// Finds organisations that were merged with effect before the period's end, after both sides had locked. The organisation above adds
     /// up both reports.
     /// </summary>
-    private static ILookup<OrganisationId, OrganisationId> Merged(PeriodBook register, ReportedFacts facts)
+    private static ILookup<OrganisationId, OrganisationId> FindMergedUnits(PeriodBook register, ReportedFacts facts)
     {
         var tree = register.Tree;
         var on = register.On;
         return facts
-            .Locked.Keys.Where(unit => tree.Find(unit) is not null && !ReportingUnits.Reports(unit, tree, on))
-            .Select(unit => (Unit: unit, Into: Into(unit)))
+            .Locked.Keys.Where(unit => tree.Find(unit) is not null && !ReportingUnits.IsReportingUnit(unit, tree, on))
+            .Select(unit => (Unit: unit, Into: FindLockedSuccessor(unit)))
             .Where(entry => entry.Into is not null)
             .ToLookup(
                 entry =>
                     tree.AncestorsAt(entry.Into!.Value, on)
-                        .FirstOrDefault(above => ReportingUnits.Reports(above, tree, on)),
+                        .FirstOrDefault(above => ReportingUnits.IsReportingUnit(above, tree, on)),
                 entry => entry.Unit
             );
 
-        OrganisationId? Into(OrganisationId unit)
+        OrganisationId? FindLockedSuccessor(OrganisationId unit)
         {
             for (
                 var next = tree.Get(unit).Successor;

@@ -34,7 +34,7 @@ public sealed record Competence(
     /// </summary>
     public Power? PowerOf(OrganisationId organisation, string body, string grade) =>
         Named.Where(candidate => candidate.Is(organisation, body)).ToArray() is { Length: > 0 } named
-            ? named.Max(candidate => candidate.May.Over(grade))
+            ? named.Max(candidate => candidate.May.PowerFor(grade))
             : Power.Propose;
 
     /// <summary>Returns the rule value that a body's vote must reach, if the row lists all bodies. Null if it does not list this body.</summary>
@@ -46,12 +46,12 @@ public sealed record Competence(
         Named.Any(named => named.Is(organisation, body) && named.DecidesAny);
 
     /// <summary>Creates the competence from a row that lists all bodies, as it is before the first ballot.</summary>
-    internal static Competence ByGrade(string @case, ImmutableArray<CompetentBody> named, string state, string basis) =>
+    internal static Competence CreateByGrade(string @case, ImmutableArray<CompetentBody> named, string state, string basis) =>
         new Competence(@case, null, null, null, named[^1].Organisation, named[^1].Body, named[^1].Rule, state, basis)
         {
             Named = named,
             IsByGrade = true,
-        }.After(null);
+        }.AfterBallot(null);
 
     /// <summary>
     /// Returns the competence after a ballot. A proposed grade is decided by the first body above the voting body that may decide it. If no
@@ -59,7 +59,7 @@ public sealed record Competence(
     /// decider. The last body has nobody above it, so it keeps the case.
     /// </summary>
     /// <param name="last">null: nobody has voted yet</param>
-    public Competence After(LastBallot? last)
+    public Competence AfterBallot(LastBallot? last)
     {
         if (!IsByGrade)
             return this;
@@ -102,7 +102,7 @@ public sealed record Competence(
             .Take(decider)
             .Skip(next)
             .LastOrDefault(body =>
-                body.IsCommittee && (last?.Grade is not { } grade || body.May.Over(grade) is not null)
+                body.IsCommittee && (last?.Grade is not { } grade || body.May.PowerFor(grade) is not null)
             );
         return this with
         {
@@ -121,12 +121,12 @@ public sealed record Competence(
     /// </summary>
     private bool CanDecide(CompetentBody body, string? grade) =>
         grade is not null
-            ? body.May.Over(grade) == Power.Decide
-            : body.May.Over(Grade.None) == Power.Decide
+            ? body.May.PowerFor(grade) == Power.Decide
+            : body.May.PowerFor(Grade.None) == Power.Decide
                 || body.May.WithAll is null
                     && Named
                         .SelectMany(named => named.May.ByGrade.Keys)
-                        .All(listedGrade => body.May.Over(listedGrade) == Power.Decide);
+                        .All(listedGrade => body.May.PowerFor(listedGrade) == Power.Decide);
 
     /// <summary>Returns a sentence that names the competent body on that day and the legal basis, for a user who chose another body.</summary>
     internal Text Describe(DateOnly on, OrganisationDirectory organisations) =>

@@ -38,9 +38,9 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         Proposes = "proposes",
         ByGrade = "by-grade",
         What = "what";
-    private const string Type = "type:",
-        With = "with:",
-        Without = "without:";
+    private const string TypePrefix = "type:",
+        WithFlagPrefix = "with:",
+        WithoutFlagPrefix = "without:";
 
     private readonly ImmutableArray<TermWords> terms = [.. context.Competence.ConditionsOf(matter)];
 
@@ -172,12 +172,12 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                         new(Decides, FieldType.MultiChoice, new("Quyết định những mức", "Decides on these grades"))
                         {
                             Options = grades,
-                            ShownWhen = Is(May, ByGrade),
+                            ShownWhen = FieldEquals(May, ByGrade),
                         },
                         new(Proposes, FieldType.MultiChoice, new("Đề nghị những mức", "Proposes these grades"))
                         {
                             Options = grades,
-                            ShownWhen = Is(May, ByGrade),
+                            ShownWhen = FieldEquals(May, ByGrade),
                         },
                     ],
                 new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Voting threshold"))
@@ -255,7 +255,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                 (
                     Place: row.Number(Place, decimal.MaxValue),
                     Was: FormerNumber(row) ?? decimal.MaxValue,
-                    Row: Row(row, rowIds)
+                    Row: ReadRow(row, rowIds)
                 )
             )
             .OrderBy(entry => entry.Place)
@@ -268,7 +268,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
     private static int? FormerNumber(RuleFormValues typed) =>
         int.TryParse(typed.TextOf(Was), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private CompetenceRow Row(RuleFormValues typed, HashSet<string> rowIds)
+    private CompetenceRow ReadRow(RuleFormValues typed, HashSet<string> rowIds)
     {
         var previous =
             FormerNumber(typed) is { } number && number >= 1 && number <= (current?.Rows.Length ?? 0)
@@ -279,7 +279,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
             [matter],
             null,
             null,
-            Conditions(typed),
+            ReadConditions(typed),
             null,
             null,
             typed.TextOf(State)!,
@@ -298,7 +298,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
 
     private CompetenceRow WithParties(CompetenceRow row, RuleFormValues typed)
     {
-        CompetentParty[] parties = [.. typed.Rows(Parties).Select(Party)];
+        CompetentParty[] parties = [.. typed.Rows(Parties).Select(ReadParty)];
         if (parties.Length == 0)
             throw typed.ErrorAt(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
         if (CompetenceRow.GradeWithoutDecider(parties) is { } undecidedGrade)
@@ -330,7 +330,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
             };
     }
 
-    private static CompetentParty Party(RuleFormValues typed)
+    private static CompetentParty ReadParty(RuleFormValues typed)
     {
         var byGrade = typed
             .TextsOf(Proposes)
@@ -358,7 +358,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         );
     }
 
-    private CompetenceCondition[] Conditions(RuleFormValues typed) =>
+    private CompetenceCondition[] ReadConditions(RuleFormValues typed) =>
         [
             .. typed.TextsOf(Targets) is { IsEmpty: false } targets
                 ? [new CompetenceCondition(CompetenceCondition.Subject, null, null, null, [.. targets])]
@@ -380,9 +380,9 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                 .Select(row => (Of: row.TextOf(Of)!, What: row.TextOf(What)!))
                 .Select(row => new CompetenceCondition(
                     row.Of,
-                    WithoutPrefix(row.What, Type),
-                    WithoutPrefix(row.What, With),
-                    WithoutPrefix(row.What, Without)
+                    WithoutPrefix(row.What, TypePrefix),
+                    WithoutPrefix(row.What, WithFlagPrefix),
+                    WithoutPrefix(row.What, WithoutFlagPrefix)
                 )),
         ];
 
@@ -392,9 +392,9 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
     private static IEnumerable<string> AttributesOf(CompetenceCondition condition) =>
         new[]
         {
-            condition.Type is { } type ? Type + type : null,
-            condition.Flag is { } flag ? With + flag : null,
-            condition.WithoutFlag is { } without ? Without + without : null,
+            condition.Type is { } type ? TypePrefix + type : null,
+            condition.Flag is { } flag ? WithFlagPrefix + flag : null,
+            condition.WithoutFlag is { } without ? WithoutFlagPrefix + without : null,
         }.OfType<string>();
 
     /// <summary>Returns the grades that the matter's rows distinguish. Empty if the rows do not depend on grades.</summary>
@@ -422,24 +422,24 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
 
     private static JsonArray ToJsonArray(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
 
-    private static Compare Is(string field, string value) =>
+    private static Compare FieldEquals(string field, string value) =>
         new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
 
     private static Condition IsClosed { get; } =
         new Compare(new PathTerm(Closed), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(true)));
 
     private static ImmutableArray<FieldOption> Levels { get; } =
-    [.. CompetenceWords.Named.Select(level => new FieldOption(level.Id, level.Name))];
+    [.. CompetenceWords.LevelNames.Select(level => new FieldOption(level.Id, level.Name))];
 
     /// <summary>The conditions that a row can set on an organisation: its type, or a flag that it has or lacks.</summary>
     private static ImmutableArray<FieldOption> AttributeOptions { get; } =
     [
-        .. OrganisationTypes.All.Select(type => new FieldOption(Type + type, OrganisationTypes.LabelOf(type))),
+        .. OrganisationTypes.All.Select(type => new FieldOption(TypePrefix + type, OrganisationTypes.LabelOf(type))),
         .. OrganisationFlags.All.SelectMany(flag =>
             new[]
             {
-                new FieldOption(With + flag, OrganisationFlags.LabelOf(flag)),
-                new FieldOption(Without + flag, OrganisationFlags.LabelWithout(flag)),
+                new FieldOption(WithFlagPrefix + flag, OrganisationFlags.LabelOf(flag)),
+                new FieldOption(WithoutFlagPrefix + flag, OrganisationFlags.LabelWithout(flag)),
             }
         ),
     ];

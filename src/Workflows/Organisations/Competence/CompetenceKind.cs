@@ -20,39 +20,39 @@ internal sealed class CompetenceKind : OverrideKind
     /// <summary>False, because each row has its own legal basis.</summary>
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
-        StretchesOf(files.Competence);
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files) =>
+        PeriodsOf(files.Competence);
 
     public override Text NameOf(string key, JsonElement content) =>
         CompetenceOverride.Read(content) is { Vi: { } name } competence ? new(name, competence.En) : new(key);
 
-    public override Text Words(string key, JsonElement content, OverrideContext context)
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context)
     {
         var words = WordsOf(key, context);
         Text[] rows = [.. CompetenceOverride.Read(content).Rows.Select(words.Describe)];
         return rows is [var only]
             ? only
-            : new(Numbered(rows.Select(row => row.Vi)), Numbered(rows.Select(row => row.En)));
+            : new(ToNumberedList(rows.Select(row => row.Vi)), ToNumberedList(rows.Select(row => row.En)));
     }
 
-    public override Text? Short(string key, JsonElement content)
+    public override Text? DescribeBriefly(string key, JsonElement content)
     {
         var rows = CompetenceOverride.Read(content).Rows.Length;
         return new($"{rows} dòng", Plural.Format(rows, "row"));
     }
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
-        new CompetenceForm(key, now is { } content ? CompetenceOverride.Read(content) : null, context).Fields();
+    public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context) =>
+        new CompetenceForm(key, currentContent is { } content ? CompetenceOverride.Read(content) : null, context).Fields();
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context) =>
-        new CompetenceForm(key, CompetenceOverride.Read(now), context).Fill();
+    public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context) =>
+        new CompetenceForm(key, CompetenceOverride.Read(currentContent), context).Fill();
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
     {
         try
         {
-            var current = now is { } content ? CompetenceOverride.Read(content) : null;
-            var form = new CompetenceForm(now is null ? KeyOf(typed) : key, current, context);
+            var current = currentContent is { } content ? CompetenceOverride.Read(content) : null;
+            var form = new CompetenceForm(currentContent is null ? KeyOf(typed) : key, current, context);
             return new(form.Read(new RuleFormValues(typed)).ToJson(), []);
         }
         catch (RuleInputException exception)
@@ -63,7 +63,7 @@ internal sealed class CompetenceKind : OverrideKind
 
     public override string KeyOf(JsonElement typed) => Slug.Create(new RuleFormValues(typed).TextOf("vi") ?? "", []);
 
-    public override Text? Fault(string key, JsonElement content, OverrideContext context)
+    public override Text? FindContentError(string key, JsonElement content, OverrideContext context)
     {
         CompetenceOverride competence;
         try
@@ -105,11 +105,11 @@ internal sealed class CompetenceKind : OverrideKind
                 row.Named.FirstOrDefault(party =>
                     !context.Rules.All.Any(rule => rule.Id == party.Rule && rule.Content is ThresholdRule)
                 ) is
-                { } without
+                { } partyWithoutRule
             )
                 return new(
-                    $"Dòng {index + 1}: không có tỷ lệ biểu quyết “{without.Rule}”.",
-                    $"Row {index + 1}: there is no voting threshold “{without.Rule}”."
+                    $"Dòng {index + 1}: không có tỷ lệ biểu quyết “{partyWithoutRule.Rule}”.",
+                    $"Row {index + 1}: there is no voting threshold “{partyWithoutRule.Rule}”."
                 );
         }
         return null;
@@ -119,7 +119,7 @@ internal sealed class CompetenceKind : OverrideKind
     /// Returns the steps that look up the competent body, if the procedure is about the matter. Without such steps, returns the procedure
     /// itself.
     /// </summary>
-    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+    public override IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key) =>
         graph.Definition.Matter != key
             ? []
             : graph
@@ -130,7 +130,7 @@ internal sealed class CompetenceKind : OverrideKind
                 .DefaultIfEmpty(new UsedAt(null));
 
     /// <summary>Describes how the deciding body would change for a member who holds no office.</summary>
-    public override Text? ChangeFor(
+    public override Text? DescribeChangeFor(
         OrganisationId organisation,
         string key,
         DateOnly on,
@@ -140,8 +140,8 @@ internal sealed class CompetenceKind : OverrideKind
     {
         if (before.Directory is not { } directory || after.Directory is not { } newDirectory)
             return null;
-        var oldDecider = Decider(before.Competence, directory);
-        var newDecider = Decider(after.Competence, newDirectory);
+        var oldDecider = DescribeDecider(before.Competence, directory);
+        var newDecider = DescribeDecider(after.Competence, newDirectory);
         return oldDecider.Vi == newDecider.Vi
             ? null
             : new(
@@ -149,8 +149,8 @@ internal sealed class CompetenceKind : OverrideKind
                 $"{newDecider.En} decides instead of {oldDecider.En.LowerFirst()}"
             );
 
-        Text Decider(CompetenceTable table, OrganisationDirectory tree) =>
-            table.Find(key, organisation, on, tree, CompetenceTargets.IsUsual) is { } found
+        Text DescribeDecider(CompetenceTable table, OrganisationDirectory tree) =>
+            table.Find(key, organisation, on, tree, CompetenceTargets.IsDefault) is { } found
                 ? new(
                     $"{tree.Bodies.NameOf(found.DeciderBody)} {tree.NameOf(found.Decider)}",
                     $"{tree.Bodies.LabelOf(found.DeciderBody).En} of {tree.LabelOf(found.Decider).En}"
@@ -159,14 +159,14 @@ internal sealed class CompetenceKind : OverrideKind
     }
 
     public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>>? ReadFile(string name, string text) =>
-        name.EndsWith("competence.json", StringComparison.Ordinal) ? StretchesOf(CompetenceTable.Load(text)) : null;
+        name.EndsWith("competence.json", StringComparison.Ordinal) ? PeriodsOf(CompetenceTable.Load(text)) : null;
 
-    private static FrozenDictionary<string, ImmutableArray<ContentPeriod>> StretchesOf(CompetenceTable table) =>
+    private static FrozenDictionary<string, ImmutableArray<ContentPeriod>> PeriodsOf(CompetenceTable table) =>
         table.Matters.ToFrozenDictionary(
             matter => matter.Id,
             matter =>
                 table
-                    .ShippedOf(matter.Id)
+                    .ShippedPeriodsOf(matter.Id)
                     .Select(period => new ContentPeriod(
                         period.From == DateOnly.MinValue ? null : period.From,
                         period.To,
@@ -190,6 +190,6 @@ internal sealed class CompetenceKind : OverrideKind
     private static CompetenceWords WordsOf(string key, OverrideContext context) =>
         new(context.Known.Bodies, context.Rules, context.Competence.ConditionsOf(key), context.Today);
 
-    private static string Numbered(IEnumerable<string> rows) =>
+    private static string ToNumberedList(IEnumerable<string> rows) =>
         string.Join("\n", rows.Select((row, at) => $"{at + 1}. {row}"));
 }

@@ -54,7 +54,7 @@ internal sealed record CompetenceRow(
     CompetenceRefusal? Refused = null
 )
 {
-    private string? UndecidedFault =>
+    private string? MissingDeciderError =>
         Bodies is null
             ? null
             : GradeWithoutDecider(Bodies) switch
@@ -91,8 +91,8 @@ internal sealed record CompetenceRow(
         if (Named.Any(party => (party.May is null) != (Bodies is null)))
             return "when there are several bodies, each must state its authority";
         return Named.Select(party => party.Fault(bodies)).FirstOrDefault(fault => fault is not null)
-            ?? UndecidedFault
-            ?? When.Select(condition => condition.Fault()).FirstOrDefault(fault => fault is not null);
+            ?? MissingDeciderError
+            ?? When.Select(condition => condition.FindError()).FirstOrDefault(fault => fault is not null);
     }
 
     /// <summary>
@@ -104,7 +104,7 @@ internal sealed record CompetenceRow(
             ? ""
             : bodies
                 .SelectMany(body => body.May!.ByGrade.Keys)
-                .FirstOrDefault(grade => !bodies.Any(body => body.May!.Over(grade) == Power.Decide));
+                .FirstOrDefault(grade => !bodies.Any(body => body.May!.PowerFor(grade) == Power.Decide));
 }
 
 /// <param name="OrElse">the body that acts where the organisation has no standing committee; null: its full committee</param>
@@ -132,14 +132,14 @@ internal sealed record CompetentParty(string Of, string Body, string Rule, strin
     }
 
     /// <summary>Returns the body that acts at an organisation on a day.</summary>
-    public string ActingAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
+    public string ActingBodyAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
         OrElse is not null && directory.HasFlag(organisation, OrganisationFlags.NoStandingCommittee, on)
             ? OrElse
             : directory.ActingBody(organisation, Body, on);
 
     /// <summary>Returns the acting body, or null if an organisation of that type has no such body.</summary>
     public string? BodyAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
-        ActingAt(organisation, on, directory) is var acting
+        ActingBodyAt(organisation, on, directory) is var acting
         && directory.Bodies.IsAt(acting, directory.TypeAt(organisation, on))
             ? acting
             : null;
@@ -160,7 +160,7 @@ internal sealed record CompetenceCondition(
     public const string Case = "case",
         Subject = "subject";
 
-    public string? Fault()
+    public string? FindError()
     {
         if (!CompetentParty.IsPlace(Of) && Of != Subject)
             return $"'{Of}' must be cell, grassroots, above, province, case or subject";

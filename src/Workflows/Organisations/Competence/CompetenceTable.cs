@@ -46,7 +46,7 @@ public sealed class CompetenceTable
     /// Returns the table with the office's overrides. On a day when a matter has an override, only the rows of that override apply.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public CompetenceTable Over(OverrideSet layer) =>
+    public CompetenceTable ApplyOverrides(OverrideSet layer) =>
         layer.Keys(CompetenceOverride.Kind).Any() ? new(file, layer) : this;
 
     /// <summary>The matters of the table in the order of the file, followed by those that the office added.</summary>
@@ -57,7 +57,7 @@ public sealed class CompetenceTable
         (file.Conditions ?? []).Where(words => words.Matters.Contains(matter));
 
     /// <summary>Returns the shipped rows of a matter, split into periods in which they do not change.</summary>
-    internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedOf(string matter)
+    internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedPeriodsOf(string matter)
     {
         var rows = shippedRowsByMatter[matter].ToArray();
         DateOnly[] days =
@@ -97,10 +97,10 @@ public sealed class CompetenceTable
             );
 
     /// <summary>Checks whether at least one row, of any date, names a deciding body for the matter.</summary>
-    internal bool Knows(string matter) => AllRowsOf(matter).Any(row => row.Refused is null);
+    internal bool HasDeciderFor(string matter) => AllRowsOf(matter).Any(row => row.Refused is null);
 
     private Matter CustomMatter(string key) =>
-        overrides.Standing(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
+        overrides.CurrentEntriesOf(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
         && overridesByNumber[last.Number] is { Vi: { } name } named
             ? new(key, name, named.En ?? name)
             : new(key, key, key);
@@ -167,7 +167,7 @@ public sealed class CompetenceTable
             : null;
 
     /// <summary>Returns why no case of a matter may be opened for a person, or null if one may be opened.</summary>
-    public Text? Refusal(
+    public Text? FindRefusal(
         string matter,
         OrganisationId cell,
         DateOnly on,
@@ -250,8 +250,8 @@ public sealed class CompetenceTable
     {
         if (row.Decider is { } decider)
         {
-            var proposingBody = row.Proposer is { } proposer ? Acting(proposer, Powers.Proposes) : null;
-            var decidingBody = Acting(decider, Powers.Decides);
+            var proposingBody = row.Proposer is { } proposer ? ResolveActingBody(proposer, Powers.Proposes) : null;
+            var decidingBody = ResolveActingBody(decider, Powers.Decides);
             return new Competence(
                 row.Case,
                 proposingBody?.Organisation,
@@ -274,18 +274,18 @@ public sealed class CompetenceTable
         [
             .. row.Bodies!.Select(party =>
                     party.BodyAt(ResolvePlace(party.Of, cell, on, directory), on, directory) is { } body
-                        ? Body(party, body, party.May!)
+                        ? CreateBody(party, body, party.May!)
                         : null
                 )
                 .OfType<CompetentBody>()
                 .GroupBy(body => (body.Organisation, body.Body))
                 .Select(same => same.Last()),
         ];
-        return named.IsEmpty ? null : Competence.ByGrade(row.Case, named, row.State, row.Basis);
+        return named.IsEmpty ? null : Competence.CreateByGrade(row.Case, named, row.State, row.Basis);
 
-        CompetentBody Acting(CompetentParty party, Powers may) =>
-            Body(party, party.ActingAt(ResolvePlace(party.Of, cell, on, directory), on, directory), may);
-        CompetentBody Body(CompetentParty party, string body, Powers may) =>
+        CompetentBody ResolveActingBody(CompetentParty party, Powers may) =>
+            CreateBody(party, party.ActingBodyAt(ResolvePlace(party.Of, cell, on, directory), on, directory), may);
+        CompetentBody CreateBody(CompetentParty party, string body, Powers may) =>
             new(ResolvePlace(party.Of, cell, on, directory), body, party.Rule, may);
     }
 }

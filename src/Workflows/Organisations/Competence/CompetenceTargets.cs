@@ -40,7 +40,7 @@ public static class CompetenceTargets
         };
 
     /// <summary>Checks for the default target, used when no particular person is meant: a member without any office.</summary>
-    public static bool IsUsual(string target) => target == Member;
+    public static bool IsDefault(string target) => target == Member;
 
     /// <summary>Returns a person's target on a day, from their state, posts and seats. Null if the person never was a member.</summary>
     /// <param name="state">the person's state in the register on that day</param>
@@ -52,7 +52,7 @@ public static class CompetenceTargets
         OrganisationDirectory directory
     )
     {
-        IEnumerable<string?> found =
+        IEnumerable<string?> candidates =
         [
             state switch
             {
@@ -81,7 +81,7 @@ public static class CompetenceTargets
                         : null
                 ),
         ];
-        return found.OfType<string>().MaxBy(target => All.IndexOf(target));
+        return candidates.OfType<string>().MaxBy(target => All.IndexOf(target));
 
         string CommitteeOf(OrganisationId at) =>
             at == directory.Root

@@ -39,7 +39,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
     ];
 
     /// <summary>The places of the table with their names, lowest first.</summary>
-    public static IEnumerable<(string Id, Text Name)> Named => Levels.Select(level => (level.Id, level.Name));
+    public static IEnumerable<(string Id, Text Name)> LevelNames => Levels.Select(level => (level.Id, level.Name));
 
     /// <summary>The whole sentence.</summary>
     public Text Describe(CompetenceRow row) => new(Describe(row, Language.Vietnamese), Describe(row, Language.English));
@@ -118,7 +118,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
 
         void Add(Power power, string verb)
         {
-            var covered = grades.Where(grade => powers.Over(grade.Id) == power);
+            var covered = grades.Where(grade => powers.PowerFor(grade.Id) == power);
             string[] names = [.. covered.Select(grade => grade.Name.In(language).LowerFirst())];
             if (names.Length > 0)
                 parts.Add($"{verb} {string.Join(", ", names)}");

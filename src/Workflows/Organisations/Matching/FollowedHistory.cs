@@ -8,10 +8,10 @@ public static class FollowedHistory
     /// November.
     /// </summary>
     /// <param name="rows">in the order in which they were written</param>
-    public static ImmutableArray<MemberRow> Follow(
+    public static ImmutableArray<MemberRow> ApplyFrom(
         IReadOnlyList<MemberRow> rows,
-        MemberRecord was,
-        MemberRecord now,
+        MemberRecord oldRecord,
+        MemberRecord newRecord,
         DateOnly from,
         Instant at,
         string cause
@@ -19,21 +19,21 @@ public static class FollowedHistory
     {
         // before the first known day there is nothing to change
         var start = rows.Min(row => row.ValidFrom) is var first && first > from ? first : from;
-        return BuildRows(rows, start, null, record => ApplyChanges(was, now, record), at, cause);
+        return BuildRows(rows, start, null, record => ApplyChanges(oldRecord, newRecord, record), at, cause);
     }
 
     /// <summary>
     /// Returns rows that undo a change: they restore the earlier values for the days that the change affected.
     /// </summary>
-    public static ImmutableArray<MemberRow> TakeBack(
+    public static ImmutableArray<MemberRow> Undo(
         IReadOnlyList<MemberRow> rows,
-        string act,
+        string causeToUndo,
         Instant at,
         string cause
     )
     {
-        var before = rows.Where(row => row.Cause != act).ToArray();
-        var touched = rows.Where(row => row.Cause == act).ToArray();
+        var before = rows.Where(row => row.Cause != causeToUndo).ToArray();
+        var touched = rows.Where(row => row.Cause == causeToUndo).ToArray();
         if (touched.Length == 0)
             return [];
         return before.Length == 0
@@ -68,14 +68,14 @@ public static class FollowedHistory
         var result = ImmutableArray.CreateBuilder<MemberRow>();
         var periods = MemberHistory.Stretches(rows, from, new Instant(long.MaxValue), until);
         foreach (var (record, first, last) in periods.TakeWhile(period => !(period.From > until)))
-            MemberHistory.Add(result, new MemberRow(change(record), first, last, at, cause));
+            MemberHistory.AddOrExtend(result, new MemberRow(change(record), first, last, at, cause));
         return result.ToImmutable();
     }
 
     /// <summary>Applies the changes between two records to a third record, in the fields where it still has the old value.</summary>
-    private static MemberRecord ApplyChanges(MemberRecord was, MemberRecord now, MemberRecord record) =>
+    private static MemberRecord ApplyChanges(MemberRecord oldRecord, MemberRecord newRecord, MemberRecord record) =>
         MemberField
-            .Differing(was, now)
-            .Where(field => Equals(field.Read(record), field.Read(was)))
-            .Aggregate(record, (changed, field) => field.Take(changed, now));
+            .DifferingFields(oldRecord, newRecord)
+            .Where(field => Equals(field.Read(record), field.Read(oldRecord)))
+            .Aggregate(record, (changed, field) => field.Take(changed, newRecord));
 }

@@ -58,7 +58,7 @@ public sealed class KnownPeople
         Number = 3,
         NameAndYear = 4,
         NameAndBirthday = 5;
-    private const int MaxSlipInYears = 10;
+    private const int MaxTypoInYears = 10;
 
     // The entries with the same key form a linked list in `links`. This maps each key to the first link of its list.
     private readonly Dictionary<long, int> heads = [];
@@ -66,9 +66,9 @@ public sealed class KnownPeople
     private readonly List<Entry> entries = [];
     private readonly HashSet<long> claimedNumbers = [];
 
-    /// <param name="member">whether a list of members should contain this person</param>
-    public void Add(PersonId person, PersonKeys keys, OrganisationId cell, bool member) =>
-        Add(new Entry { Person = person.Value, Member = member }, keys, cell);
+    /// <param name="isMember">whether a list of members should contain this person</param>
+    public void Add(PersonId person, PersonKeys keys, OrganisationId cell, bool isMember) =>
+        Add(new Entry { Person = person.Value, Member = isMember }, keys, cell);
 
     /// <summary>Adds a new person from a line, so that a later line about the same person is detected.</summary>
     public void AddLine(int line, PersonKeys keys, OrganisationId cell) => Add(new Entry { Line = line }, keys, cell);
@@ -86,10 +86,10 @@ public sealed class KnownPeople
                 continue;
             var first = -1;
             var isAmbiguous = false;
-            foreach (var index in Chain(kind, key))
+            foreach (var index in EntriesWithKey(kind, key))
             {
                 // two people may share this number: a different personal number means a different person
-                if (kind != Personal && Differ(entries[index].Personal, keys.Personal))
+                if (kind != Personal && AreKnownAndDifferent(entries[index].Personal, keys.Personal))
                     continue;
                 if (first >= 0)
                 {
@@ -113,18 +113,18 @@ public sealed class KnownPeople
             near = [];
         var similarLine = 0;
         // a date that agrees or has a typing mistake shares the year, or else the day and month
-        var alike = Chain(NameAndYear, YearKey(keys, born)).Union(Chain(NameAndBirthday, BirthdayKey(keys, born)));
+        var alike = EntriesWithKey(NameAndYear, YearKey(keys, born)).Union(EntriesWithKey(NameAndBirthday, BirthdayKey(keys, born)));
         foreach (var index in alike.OrderDescending())
         {
             var entry = entries[index];
-            if (Differ(entry.Personal, keys.Personal))
+            if (AreKnownAndDifferent(entry.Personal, keys.Personal))
                 continue;
             var known = new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part);
             var sameName = entry.Name == keys.Name;
             var sameCell = cells.Contains(new OrganisationId(entry.Cell));
             if (!born.Agrees(known))
             {
-                if (!sameName || !sameCell || !IsSlip(born, known))
+                if (!sameName || !sameCell || !IsLikelyTypo(born, known))
                     continue;
                 if (entry.Line == 0)
                     near.Add(index);
@@ -151,14 +151,14 @@ public sealed class KnownPeople
     }
 
     /// <summary>Whether day and month are swapped, or only one of day, month and year differs. Years must be close.</summary>
-    private static bool IsSlip(KnownDay typed, KnownDay known)
+    private static bool IsLikelyTypo(KnownDay typed, KnownDay known)
     {
         if (typed.Part != KnownPart.Day || known.Part != KnownPart.Day)
             return false;
         var (a, b) = (typed.First, known.First);
         return a.Year == b.Year
             ? a.Day == b.Day || a.Month == b.Month || (a.Day, a.Month) == (b.Month, b.Day)
-            : (a.Day, a.Month) == (b.Day, b.Month) && Math.Abs(a.Year - b.Year) <= MaxSlipInYears;
+            : (a.Day, a.Month) == (b.Day, b.Month) && Math.Abs(a.Year - b.Year) <= MaxTypoInYears;
     }
 
     /// <summary>
@@ -173,7 +173,7 @@ public sealed class KnownPeople
         if (number == 0 || found.EarlierLine != 0)
             return true;
         var isHeldByOther = false;
-        foreach (var index in Chain(Number, number))
+        foreach (var index in EntriesWithKey(Number, number))
         {
             var holder = new PersonId(entries[index].Person);
             if (holder != default && (holder == found.Person || found.Candidates.Contains(holder)))
@@ -184,7 +184,7 @@ public sealed class KnownPeople
     }
 
     /// <summary>Returns the members of these cells who match no line.</summary>
-    public IEnumerable<PersonId> Unnamed(Func<OrganisationId, bool> within) =>
+    public IEnumerable<PersonId> MembersNotInList(Func<OrganisationId, bool> within) =>
         entries
             .Where(entry =>
                 entry is { Member: true, Line: 0, Guessed: false } && within(new OrganisationId(entry.Cell))
@@ -192,10 +192,10 @@ public sealed class KnownPeople
             .Select(entry => new PersonId(entry.Person));
 
     /// <summary>How many members these cells have.</summary>
-    public int Count(Func<OrganisationId, bool> within) =>
+    public int CountMembers(Func<OrganisationId, bool> within) =>
         entries.Count(entry => entry.Member && within(new OrganisationId(entry.Cell)));
 
-    private static bool Differ(long a, long b) => a != 0 && b != 0 && a != b;
+    private static bool AreKnownAndDifferent(long a, long b) => a != 0 && b != 0 && a != b;
 
     private FoundPerson CertainMatch(int line, int index, FoundBy by)
     {
@@ -256,7 +256,7 @@ public sealed class KnownPeople
         heads[salted] = links.Count - 1;
     }
 
-    private IEnumerable<int> Chain(int kind, long key)
+    private IEnumerable<int> EntriesWithKey(int kind, long key)
     {
         for (
             var index = heads.TryGetValue(Salted(kind, key), out var head) ? head : -1;

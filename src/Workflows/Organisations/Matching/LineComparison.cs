@@ -14,10 +14,10 @@ public sealed record RowChoice(string Id, Text Words)
         New = "new";
 
     /// <summary>Keeps the register's values.</summary>
-    public static readonly RowChoice Keeping = new(Keep, new("Giữ như trong sổ", "Keep the register’s data"));
+    public static readonly RowChoice KeepRegister = new(Keep, new("Giữ như trong sổ", "Keep the register’s data"));
 
     /// <summary>Takes the list's values.</summary>
-    public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Use the file’s data"));
+    public static readonly RowChoice UseFile = new(Follow, new("Theo tệp", "Use the file’s data"));
 
     public static RowChoice From(PersonId person, Text words) => new($"person/{person}", words);
 
@@ -65,18 +65,18 @@ public static class LineComparison
     /// <summary>The fields that cases decide. A list does not change them by itself while a case about the person is open.</summary>
     private static readonly string[] DecidedByCases = [State, Cell, JoinDate, DecisionDate, OfficialDate];
 
-    /// <param name="personal">whether the list gives the person's national identity number</param>
+    /// <param name="hasPersonalId">whether the list gives the person's national identity number</param>
     /// <param name="openCase">an open case about the person: "Công nhận đảng viên chính thức 2026-000123"</param>
     /// <param name="cellName">returns the name of a cell</param>
-    /// <param name="probation">the length of probation in months</param>
+    /// <param name="probationMonths">the length of probation in months</param>
     /// <param name="chosen">what somebody has chosen for this line</param>
     public static Compared Compare(
         ListedMember line,
-        bool personal,
+        bool hasPersonalId,
         KnownMember known,
         string? openCase,
         Func<OrganisationId, string> cellName,
-        int probation,
+        int probationMonths,
         string? chosen = null
     )
     {
@@ -103,25 +103,25 @@ public static class LineComparison
                     $"Có {choices.Length} chi bộ tên như vậy; đồng chí này chuyển đến chi bộ nào?",
                     $"{choices.Length} cells have this name. Which one did the member move to?"
                 ),
-                [.. choices, RowChoice.Keeping]
+                [.. choices, RowChoice.KeepRegister]
             );
         }
-        var updated = line.Follow(record, cell, probation);
+        var updated = line.ApplyTo(record, cell, probationMonths);
         ImmutableArray<FieldChange> changes =
         [
-            .. Between(record, updated),
-            .. ChangesOutsideRecord(line, personal, known),
+            .. ChangesBetween(record, updated),
+            .. ChangesOutsideRecord(line, hasPersonalId, known),
         ];
         if (changes.IsEmpty || chosen == RowChoice.Keep)
             return new(RowState.Same, record, []);
-        var follows = chosen is not null && chosen != RowChoice.Keep;
-        if (!follows && ConflictReason(changes, record, updated, openCase) is { } reason)
-            return new(RowState.Conflict, updated, changes, reason, [RowChoice.Keeping, RowChoice.Following]);
+        var usesFile = chosen is not null && chosen != RowChoice.Keep;
+        if (!usesFile && ConflictReason(changes, record, updated, openCase) is { } reason)
+            return new(RowState.Conflict, updated, changes, reason, [RowChoice.KeepRegister, RowChoice.UseFile]);
         return new(RowState.Changed, updated, changes);
     }
 
     /// <summary>What differs between two records of a person.</summary>
-    public static IEnumerable<FieldChange> Between(MemberRecord was, MemberRecord now)
+    public static IEnumerable<FieldChange> ChangesBetween(MemberRecord was, MemberRecord now)
     {
         if (was.Name != now.Name)
             yield return new(Name, was.Name, now.Name);
@@ -143,7 +143,7 @@ public static class LineComparison
             yield return new(OfficialDate, was.OfficialDate.Print(), now.OfficialDate.Print());
         if (was.MemberNumber != now.MemberNumber)
             yield return new(MemberNumber, was.MemberNumber, now.MemberNumber);
-        foreach (var id in was.Details.Differing(now.Details))
+        foreach (var id in was.Details.DifferingIds(now.Details))
             yield return new(id, was.Details[id], now.Details[id]);
         if (was.Exempt != now.Exempt)
             yield return new(Mark, null, ListedMember.Exempt);
@@ -157,11 +157,11 @@ public static class LineComparison
             yield return new(Mark, null, ListedMember.TransferPending);
     }
 
-    private static IEnumerable<FieldChange> ChangesOutsideRecord(ListedMember line, bool personal, KnownMember known)
+    private static IEnumerable<FieldChange> ChangesOutsideRecord(ListedMember line, bool hasPersonalId, KnownMember known)
     {
         if (line.CardNumber is { } card && card != known.CardNumber)
             yield return new(CardNumber, known.CardNumber, card);
-        if (personal && !known.Personal)
+        if (hasPersonalId && !known.Personal)
             yield return new(PersonalId, null, null);
         if (line.Email is { } email && !string.Equals(email, known.Email, StringComparison.OrdinalIgnoreCase))
             yield return new(Email, known.Email, email);

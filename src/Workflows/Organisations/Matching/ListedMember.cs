@@ -34,24 +34,24 @@ public sealed record ListedMember(
     public string? Standing => State ?? (OfficialDate is null ? null : MemberStates.Official);
 
     /// <summary>Creates the first record of a new person. The person is a probationary member unless the list gives another state.</summary>
-    /// <param name="probation">the length of probation in months</param>
-    public MemberRecord Begin(PersonId person, OrganisationId cell, int probation) =>
-        Follow(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probation) is var record
+    /// <param name="probationMonths">the length of probation in months</param>
+    public MemberRecord CreateRecord(PersonId person, OrganisationId cell, int probationMonths) =>
+        ApplyTo(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probationMonths) is var record
         && record.State == MemberStates.Out
-            ? MemberRules.WithDerivedDates(record, record with { State = MemberStates.Probationary }, probation)
+            ? MemberRules.WithDerivedDates(record, record with { State = MemberStates.Probationary }, probationMonths)
             : record;
 
     /// <summary>
     /// Returns the record updated from the list. A less exact date that agrees changes nothing, and neither does a name in capitals.
     /// </summary>
-    public MemberRecord Follow(MemberRecord record, OrganisationId cell, int probation)
+    public MemberRecord ApplyTo(MemberRecord record, OrganisationId cell, int probationMonths)
     {
         var born = MergeDates(record.Born, BirthDate);
         var joined = MergeDates(record.Joined, JoinDate);
         var official = OfficialDate is { Part: KnownPart.Day } day ? day.First : record.OfficialDate;
         var updated = record with
         {
-            Name = SameWords.Are(record.Name, Name) ? record.Name : Name,
+            Name = SameWords.AreEqual(record.Name, Name) ? record.Name : Name,
             BirthDate = born?.First,
             BirthKnown = born?.Part ?? KnownPart.Day,
             JoinDate = joined?.First,
@@ -64,13 +64,13 @@ public sealed record ListedMember(
             Details = record.Details == default ? Details : record.Details.With(Details.All),
             OfficialDate = official,
             State = Standing ?? record.State,
-            Exempt = record.Exempt || Has(Exempt),
-            Suspended = record.Suspended || Has(Suspended),
-            TemporaryElsewhere = record.TemporaryElsewhere || Has(TemporaryElsewhere),
-            TemporaryHere = record.TemporaryHere || Has(TemporaryHere),
-            TransferPending = record.TransferPending || Has(TransferPending),
+            Exempt = record.Exempt || HasMark(Exempt),
+            Suspended = record.Suspended || HasMark(Suspended),
+            TemporaryElsewhere = record.TemporaryElsewhere || HasMark(TemporaryElsewhere),
+            TemporaryHere = record.TemporaryHere || HasMark(TemporaryHere),
+            TransferPending = record.TransferPending || HasMark(TransferPending),
         };
-        return MemberRules.WithDerivedDates(record, updated, probation);
+        return MemberRules.WithDerivedDates(record, updated, probationMonths);
     }
 
     private static KnownDay? MergeDates(KnownDay? known, KnownDay? listed) =>
@@ -81,5 +81,5 @@ public sealed record ListedMember(
             ({ } was, { } now) => was.Agrees(now) && was.Part <= now.Part ? was : now,
         };
 
-    private bool Has(string mark) => !Marks.IsDefaultOrEmpty && Marks.Contains(mark);
+    private bool HasMark(string mark) => !Marks.IsDefaultOrEmpty && Marks.Contains(mark);
 }

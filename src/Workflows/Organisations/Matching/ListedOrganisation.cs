@@ -22,15 +22,15 @@ public sealed record ListedOrganisation(
     private static readonly string[] ImportableFlags = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
     /// <summary>Creates a new organisation under a parent. Without a founding date, it exists from the register's first day.</summary>
-    public Organisation Begin(OrganisationId id, OrganisationId above, DateOnly first)
+    public Organisation CreateOrganisation(OrganisationId id, OrganisationId parent, DateOnly registerStart)
     {
-        var founded = Founded ?? first;
+        var founded = Founded ?? registerStart;
         return new(
             id,
             Code,
             Name,
             NameEn ?? Name,
-            Dated.Since<OrganisationId?>(above, founded),
+            Dated.Since<OrganisationId?>(parent, founded),
             Dated.Since(Type ?? OrganisationTypes.Cell, founded),
             [.. (Flags ?? []).Distinct().Select(flag => new Dated<string>(flag, founded))],
             Area,
@@ -43,9 +43,9 @@ public sealed record ListedOrganisation(
     }
 
     /// <summary>Returns the organisation updated from the list. Its parent, type, kind and flags change from the given day.</summary>
-    public Organisation Follow(Organisation known, OrganisationId? above, DateOnly from, Instant now)
+    public Organisation ApplyTo(Organisation known, OrganisationId? parent, DateOnly from, Instant now)
     {
-        var renamed = !SameWords.Are(known.Name, Name) || (NameEn is not null && !SameWords.Are(known.NameEn, NameEn));
+        var renamed = !SameWords.AreEqual(known.Name, Name) || (NameEn is not null && !SameWords.AreEqual(known.NameEn, NameEn));
         var flags = known.Flags;
         if (Flags is { IsEmpty: false } named)
         {
@@ -66,8 +66,8 @@ public sealed record ListedOrganisation(
         return (
             known with
             {
-                Name = SameWords.Are(known.Name, Name) ? known.Name : Name,
-                NameEn = NameEn is null || SameWords.Are(known.NameEn, NameEn) ? known.NameEn : NameEn,
+                Name = SameWords.AreEqual(known.Name, Name) ? known.Name : Name,
+                NameEn = NameEn is null || SameWords.AreEqual(known.NameEn, NameEn) ? known.NameEn : NameEn,
                 FormerNames = renamed
                     ? known.FormerNames.Add(new(now, known.Name, known.NameEn, known.Place))
                     : known.FormerNames,
@@ -80,9 +80,9 @@ public sealed record ListedOrganisation(
                         ? known.Types
                         : WithValueFrom(known.Types, Type, from),
                 Parents =
-                    above is null || known.Parents.RowAt(from)?.Value == above
+                    parent is null || known.Parents.RowAt(from)?.Value == parent
                         ? known.Parents
-                        : WithValueFrom(known.Parents, above, from),
+                        : WithValueFrom(known.Parents, parent, from),
                 Flags = flags,
             }
         ).WithKind(Kind ?? known.Kind, from);

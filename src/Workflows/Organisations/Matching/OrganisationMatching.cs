@@ -31,7 +31,7 @@ public sealed class OrganisationMatching
     private readonly OrganisationDirectory directory;
     private readonly DateOnly from;
     private readonly Instant now;
-    private readonly Dictionary<string, int> lineOf = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> lineIndexByCode = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OrganisationId> byCode = new(StringComparer.Ordinal);
     private readonly ILookup<(OrganisationId, string), OrganisationId> byName;
     private readonly HashSet<OrganisationId> matchedByCode;
@@ -52,7 +52,7 @@ public sealed class OrganisationMatching
         this.from = from;
         this.now = now;
         for (var index = 0; index < lines.Count; index++)
-            lineOf.TryAdd(lines[index].Code, index);
+            lineIndexByCode.TryAdd(lines[index].Code, index);
         Organisation[] existing =
         [
             .. directory.All.Where(organisation => organisation.Dissolved is not { } end || end >= from),
@@ -75,7 +75,7 @@ public sealed class OrganisationMatching
     }
 
     /// <summary>Returns one result for each line, in the order of the lines.</summary>
-    public ImmutableArray<MatchedOrganisation> All()
+    public ImmutableArray<MatchedOrganisation> MatchAll()
     {
         var seen = new Dictionary<OrganisationId, int>();
         var results = ImmutableArray.CreateBuilder<MatchedOrganisation>(lines.Count);
@@ -100,7 +100,7 @@ public sealed class OrganisationMatching
                         ? Compare(lines[index], directory.Get(found), ParentOf(index))
                         : new(
                             RowState.New,
-                            lines[index].Begin(found, ParentOf(index)!.Value, directory.Get(directory.Root).Founded),
+                            lines[index].CreateOrganisation(found, ParentOf(index)!.Value, directory.Get(directory.Root).Founded),
                             []
                         )
                 );
@@ -122,15 +122,15 @@ public sealed class OrganisationMatching
         else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found))
             matches[index] = (found, true, null);
         else if (line.Type == OrganisationTypes.Province)
-            matches[index] = Province(line);
-        else if (line.Parent is { } parent && !lineOf.ContainsKey(parent) && !byCode.ContainsKey(parent))
+            matches[index] = MatchProvince(line);
+        else if (line.Parent is { } parent && !lineIndexByCode.ContainsKey(parent) && !byCode.ContainsKey(parent))
             matches[index] = Unmatched(
                 $"Không có tổ chức cấp trên mã {parent}.",
                 $"There is no parent organisation with the code {parent}."
             );
         else
         {
-            if (line.Parent is { } other && lineOf.TryGetValue(other, out var above) && above != index)
+            if (line.Parent is { } other && lineIndexByCode.TryGetValue(other, out var above) && above != index)
             {
                 Resolve(above, depth + 1);
                 if (matches[above].Fault is not null)
@@ -164,14 +164,14 @@ public sealed class OrganisationMatching
     private static MatchedOrganisation Rejected(Text? reason) => new(RowState.Error, null, [], reason);
 
     /// <summary>Matches a line to the province. An installation has exactly one province, which starts without a real name.</summary>
-    private (OrganisationId?, bool, Text?) Province(ListedOrganisation line)
+    private (OrganisationId?, bool, Text?) MatchProvince(ListedOrganisation line)
     {
         var root = directory.Get(directory.Root);
         return
             root.Code == PlaceholderProvinceCode
             || root.ProvisionalCode
             || line.Provisional
-            || SameWords.Are(root.Name, line.Name)
+            || SameWords.AreEqual(root.Name, line.Name)
             ? (root.Id, true, null)
             : Unmatched(
                 $"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.",
@@ -187,46 +187,46 @@ public sealed class OrganisationMatching
             return null;
         if (line.Parent is not { } parent)
             return matches[index] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
-        return lineOf.TryGetValue(parent, out var above) && above != index && matches[above].Id is { } placed ? placed
+        return lineIndexByCode.TryGetValue(parent, out var above) && above != index && matches[above].Id is { } placed ? placed
             : byCode.TryGetValue(parent, out var id) ? id
             : directory.Root;
     }
 
     private MatchedOrganisation Compare(ListedOrganisation line, Organisation known, OrganisationId? above)
     {
-        var updated = line.Follow(known, above, from, now);
-        ImmutableArray<FieldChange> changes = [.. Between(known, updated)];
+        var updated = line.ApplyTo(known, above, from, now);
+        ImmutableArray<FieldChange> changes = [.. ChangesBetween(known, updated)];
         return changes.IsEmpty ? new(RowState.Same, known, []) : new(RowState.Changed, updated, changes);
     }
 
-    private IEnumerable<FieldChange> Between(Organisation was, Organisation now)
+    private IEnumerable<FieldChange> ChangesBetween(Organisation before, Organisation after)
     {
-        if (was.Code != now.Code)
-            yield return new(Code, was.Code, now.Code);
-        if (was.Name != now.Name)
-            yield return new(Name, was.Name, now.Name);
-        if (was.NameEn != now.NameEn)
-            yield return new(NameEn, was.NameEn, now.NameEn);
-        if (was.Types.RowAt(from)?.Value is var type && now.Types.RowAt(from)?.Value is { } other && type != other)
+        if (before.Code != after.Code)
+            yield return new(Code, before.Code, after.Code);
+        if (before.Name != after.Name)
+            yield return new(Name, before.Name, after.Name);
+        if (before.NameEn != after.NameEn)
+            yield return new(NameEn, before.NameEn, after.NameEn);
+        if (before.Types.RowAt(from)?.Value is var type && after.Types.RowAt(from)?.Value is { } other && type != other)
             yield return new(Type, type, other);
         if (
-            was.Parents.RowAt(from)?.Value is var above
-            && now.Parents.RowAt(from)?.Value is { } parent
+            before.Parents.RowAt(from)?.Value is var above
+            && after.Parents.RowAt(from)?.Value is { } parent
             && above != parent
         )
             yield return new(Parent, above?.ToString(), parent.ToString());
-        if (was.Kind != now.Kind)
-            yield return new(Kind, was.Kind, now.Kind);
-        if (was.Area != now.Area)
-            yield return new(Area, was.Area, now.Area);
-        if (was.Founded != now.Founded)
-            yield return new(Founded, was.Founded.Print(), now.Founded.Print());
-        if (FlagsOf(was) is var flags && FlagsOf(now) is var newFlags && flags != newFlags)
+        if (before.Kind != after.Kind)
+            yield return new(Kind, before.Kind, after.Kind);
+        if (before.Area != after.Area)
+            yield return new(Area, before.Area, after.Area);
+        if (before.Founded != after.Founded)
+            yield return new(Founded, before.Founded.Print(), after.Founded.Print());
+        if (FlagsOf(before) is var flags && FlagsOf(after) is var newFlags && flags != newFlags)
             yield return new(Flags, flags, newFlags);
     }
 
     private string? FlagsOf(Organisation organisation) =>
-        string.Join(',', organisation.MarksAt(from).Order(StringComparer.Ordinal)) is { Length: > 0 } flags
+        string.Join(',', organisation.FlagsAt(from).Order(StringComparer.Ordinal)) is { Length: > 0 } flags
             ? flags
             : null;
 

@@ -5,10 +5,10 @@ public static class Counted
 {
     /// <summary>The first day up to today on which no cell counts a member; null when there is none.</summary>
     /// <param name="rows">the member's history, in the order in which it was written</param>
-    public static DateOnly? FirstDayWithout(IReadOnlyList<MemberRow> rows, OrganisationDirectory directory, Instant now)
+    public static DateOnly? FirstDayWithoutCell(IReadOnlyList<MemberRow> rows, OrganisationDirectory directory, Instant now)
     {
         DateOnly? countedUntil = null;
-        foreach (var (record, from, to) in MemberHistory.Known(rows, now))
+        foreach (var (record, from, to) in MemberHistory.KnownStretches(rows, now))
         {
             if (from > now.Day)
                 break;
@@ -18,14 +18,14 @@ public static class Counted
             countedUntil = record.IsMember ? to ?? now.Day : null;
             if (
                 record.IsMember
-                && WithoutCell(record.Cell, from, to < now.Day ? to.Value : now.Day, directory) is { } day
+                && FindDayWithoutCell(record.Cell, from, to < now.Day ? to.Value : now.Day, directory) is { } day
             )
                 return day;
         }
         return null;
     }
 
-    private static DateOnly? WithoutCell(
+    private static DateOnly? FindDayWithoutCell(
         OrganisationId cell,
         DateOnly from,
         DateOnly to,

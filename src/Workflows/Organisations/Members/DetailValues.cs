@@ -19,7 +19,7 @@ public readonly record struct DetailValues(string? Lines)
 
     /// <summary>The ids of the columns that the office has named itself.</summary>
     [JsonIgnore]
-    public IEnumerable<string> OwnIds => Ids.Where(MemberDetails.IsOwn);
+    public IEnumerable<string> OwnIds => Ids.Where(MemberDetails.IsCustom);
 
     /// <summary>Null if the member has no such detail.</summary>
     public string? this[string id]
@@ -58,9 +58,9 @@ public readonly record struct DetailValues(string? Lines)
     }
 
     /// <summary>Returns the ids whose values differ, in the order in which pages show them.</summary>
-    public IEnumerable<string> Differing(DetailValues other)
+    public IEnumerable<string> DifferingIds(DetailValues other)
     {
-        var own = this;
-        return own == other ? [] : MemberDetails.Sort(Ids.Concat(other.Ids)).Where(id => own[id] != other[id]);
+        var self = this;
+        return self == other ? [] : MemberDetails.Sort(Ids.Concat(other.Ids)).Where(id => self[id] != other[id]);
     }
 }

@@ -14,10 +14,10 @@ public sealed record DetailsCorrected(
     string? Ethnicity = null
 ) : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) => null;
+    public override string? FindRefusal(MemberRecord record) => null;
 
     /// <summary>Keeps only the details that differ from the wrong ones.</summary>
-    internal DetailsCorrected Without(DetailsCorrected wrong) =>
+    internal DetailsCorrected OnlyChangedFrom(DetailsCorrected wrong) =>
         new(
             From,
             Name == wrong.Name ? null : Name,
@@ -26,7 +26,7 @@ public sealed record DetailsCorrected(
             Ethnicity == wrong.Ethnicity ? null : Ethnicity
         );
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             Name = Name ?? record.Name,

@@ -17,9 +17,9 @@ public sealed record DetailsNoted(
     string? Religion = null
 ) : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) => null;
+    public override string? FindRefusal(MemberRecord record) => null;
 
-    private protected override MemberRecord Changed(MemberRecord record)
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record)
     {
         Dictionary<string, string?> noted = new()
         {

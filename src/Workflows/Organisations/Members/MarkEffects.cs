@@ -66,12 +66,12 @@ public sealed record Marked(
     [JsonIgnore]
     public override DateOnly? Last => Until;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         MemberMark.Find(Mark) is null
             ? $"Không có tình trạng “{Mark}”."
             : RefuseUnless(record.IsMember, record, "ghi tình trạng kèm theo");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         MemberMark.Find(Mark)!.Set(record, true) with
         {
             Place = Place ?? record.Place,
@@ -82,12 +82,12 @@ public sealed record Marked(
 public sealed record Unmarked([property: JsonRequired] string Mark, [property: JsonRequired] DateOnly From)
     : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         MemberMark.Find(Mark) is null
             ? $"Không có tình trạng “{Mark}”."
             : RefuseUnless(record.IsMember, record, "bỏ tình trạng kèm theo");
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         MemberMark.Find(Mark)!.Set(record, false) with
         {
             Place = null,
@@ -100,10 +100,10 @@ public sealed record MovedOut([property: JsonRequired] DateOnly From, string? Pl
     [JsonIgnore]
     public override int Headcount => -1;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         record.IsMember ? null : $"{record.Name} không còn là đảng viên vào ngày đó.";
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = MemberStates.Elsewhere,
@@ -136,7 +136,7 @@ public sealed record MovedIn(
     [JsonIgnore]
     public override int Headcount => 1;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(
             record.State == MemberStates.Elsewhere
                 || JoinDate is not null && record.State is MemberStates.Sympathiser or MemberStates.Out,
@@ -144,7 +144,7 @@ public sealed record MovedIn(
             "tiếp nhận từ nơi khác"
         );
 
-    private protected override MemberRecord Changed(MemberRecord record)
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record)
     {
         var known = record with
         {
@@ -173,14 +173,14 @@ public sealed record MembershipRestored([property: JsonRequired] DateOnly From, 
     [JsonIgnore]
     public override int Headcount => 1;
 
-    public override string? MayApply(MemberRecord record) =>
+    public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(
             MemberStates.HasEnded(record.State) && record.State != MemberStates.Deceased,
             record,
             "khôi phục đảng tịch"
         );
 
-    private protected override MemberRecord Changed(MemberRecord record) =>
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with
         {
             State = StateOf(record),

@@ -49,7 +49,7 @@ public sealed record MemberDecision(
 public static class MemberActs
 {
     /// <summary>The ends of membership that may be entered by hand.</summary>
-    public static readonly ImmutableArray<string> Exits =
+    public static readonly ImmutableArray<string> ExitStates =
     [
         MemberStates.Deceased,
         MemberStates.StruckOff,
@@ -73,13 +73,13 @@ public static class MemberActs
         var after = MemberTimeline.From([.. facts.History, .. decision.Added], facts.Now);
         if (after.FaultSince(before, facts.Directory) is { } fault)
             return MemberDecision.Refuse(Refusal.ForField(act.Since is null ? "cell" : "from", "invalid", fault));
-        if (after.FaultSince(before, facts.Rules) is { } onOtherDay)
-            return MemberDecision.Refuse(Refusal.ForField(FieldOf(onOtherDay, act), "invalid", onOtherDay.Sentence));
+        if (after.FaultSince(before, facts.Rules) is { } ruleFault)
+            return MemberDecision.Refuse(Refusal.ForField(FieldOf(ruleFault, act), "invalid", ruleFault.Sentence));
         var seats = MemberSeats.ChangedSeats(act.Person, before, after, facts.Directory);
         return decision with
         {
             Seats = seats,
-            Warnings = [.. decision.Warnings, .. seats.Select(seat => WordsOf(seat, facts.Directory))],
+            Warnings = [.. decision.Warnings, .. seats.Select(seat => DescribeSeatChange(seat, facts.Directory))],
         };
     }
 
@@ -89,7 +89,7 @@ public static class MemberActs
     /// </summary>
     private static string FieldOf(MemberFault fault, MemberAct act) => act is EditMember ? fault.Field : "from";
 
-    private static Text WordsOf(BodyMember seat, OrganisationDirectory directory)
+    private static Text DescribeSeatChange(BodyMember seat, OrganisationDirectory directory)
     {
         var vi = $"{directory.Bodies.NameOf(seat.Body).ToLowerInvariant()}, {directory.NameOf(seat.Organisation)}";
         var en =
@@ -108,7 +108,7 @@ public static class MemberActs
                 $"The register does not list this person as a member on {day.Print()}."
             );
         if (timeline.On(day) is { Joined: { } joined } member && day < joined.First)
-            return MemberTimeline.AdmittedOn(member);
+            return MemberTimeline.BeforeAdmissionMessage(member);
         var later = timeline
             .Changes(record => (record.State, record.Cell))
             .Where(change => change.Day > day && !IsMerger(change.Day, change.Before, change.After, directory))
@@ -136,7 +136,7 @@ public static class MemberActs
         if (act is AddMember add)
             return Add(add, facts);
         if (facts.Record is not { } record)
-            return MemberDecision.Refuse(Unknown);
+            return MemberDecision.Refuse(PersonNotFound);
         if (act.Since is { } since && since > facts.Today)
             return MemberDecision.Refuse(FutureDate("from", since));
         return act switch
@@ -165,22 +165,22 @@ public static class MemberActs
     /// <summary>
     /// Checks whether two entries seem to be the same person: the names match, ignoring case, and the known parts of the birth dates agree.
     /// </summary>
-    public static bool IsSame(string name, KnownDay? born, string otherName, KnownDay? otherBorn) =>
-        born is { } day && otherBorn is { } other && day.Agrees(other) && Matching.SameWords.Are(name, otherName);
+    public static bool IsSamePerson(string name, KnownDay? born, string otherName, KnownDay? otherBorn) =>
+        born is { } day && otherBorn is { } other && day.Agrees(other) && Matching.SameWords.AreEqual(name, otherName);
 
     /// <summary>A typed name with composed letters and single spaces.</summary>
-    public static string Tidy(string? typed) => Spelling.Normalize(typed ?? "").CollapseWhitespace();
+    public static string NormalizeName(string? typed) => Spelling.Normalize(typed ?? "").CollapseWhitespace();
 
     private static MemberDecision Add(AddMember add, MemberFacts facts)
     {
         var earlierDetails = facts.Record?.Details ?? default;
         var typed = add.Record with
         {
-            Name = Tidy(add.Record.Name),
+            Name = NormalizeName(add.Record.Name),
             Details = earlierDetails.With(add.Record.Details.All),
         };
         var record = MemberRules.WithDerivedDates(null, typed, facts.Rules.ProbationMonths);
-        var errors = Faults(null, typed, record, facts);
+        var errors = ValidateFields(null, typed, record, facts);
         if (record.BirthDate is null)
             errors.TryAdd(
                 "birthDate",
@@ -219,7 +219,7 @@ public static class MemberActs
         if (errors.Count > 0)
             return MemberDecision.Refuse(Invalid(errors));
         if (facts.Record is { IsMember: true } existing)
-            return MemberDecision.Refuse(There(existing, facts.Directory));
+            return MemberDecision.Refuse(AlreadyListed(existing, facts.Directory));
         var lastChange = MemberTimeline
             .From(facts.History, facts.Now)
             .Changes(known => known.IsMember)
@@ -242,22 +242,22 @@ public static class MemberActs
     }
 
     /// <summary>Returns the refusal for a person who is already on a list.</summary>
-    public static Refusal There(MemberRecord there, OrganisationDirectory directory) =>
+    public static Refusal AlreadyListed(MemberRecord existing, OrganisationDirectory directory) =>
         new(
             "person-exists",
-            $"Đã có {there.Name}, sinh {there.Born}, ở {directory.NameOf(there.Cell)}. Mở người này?",
-            $"{there.Name}, born {there.Born}, is already listed in {directory.LabelOf(there.Cell).En}. "
+            $"Đã có {existing.Name}, sinh {existing.Born}, ở {directory.NameOf(existing.Cell)}. Mở người này?",
+            $"{existing.Name}, born {existing.Born}, is already listed in {directory.LabelOf(existing.Cell).En}. "
                 + "Open their record?"
         );
 
     private static MemberDecision Edit(EditMember edit, MemberRecord record, MemberFacts facts)
     {
-        var typed = edit.Wanted with { Name = Tidy(edit.Wanted.Name) };
+        var typed = edit.Wanted with { Name = NormalizeName(edit.Wanted.Name) };
         var wanted = MemberRules.WithDerivedDates(edit.Seen, typed, facts.Rules.ProbationMonths);
-        var fields = MemberField.Differing(edit.Seen, wanted);
+        var fields = MemberField.DifferingFields(edit.Seen, wanted);
         if (fields.IsEmpty)
             return MemberDecision.Refuse(Unchanged);
-        var errors = Faults(edit.Seen, typed, wanted, facts);
+        var errors = ValidateFields(edit.Seen, typed, wanted, facts);
         if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
             errors.TryAdd("reason", Refusal.ReasonMissing.Sentence);
         if (edit.From is not null)
@@ -286,7 +286,7 @@ public static class MemberActs
                         + "the change and try again."
                 )
             );
-        var added = MemberHistory.Edit(facts.History, edit.Seen, wanted, edit.From, facts.Now, facts.Cause);
+        var added = MemberHistory.BuildEditRows(facts.History, edit.Seen, wanted, edit.From, facts.Now, facts.Cause);
         var movedOn = edit.From ?? facts.Today;
         return new(
             null,
@@ -303,7 +303,7 @@ public static class MemberActs
             ),
         };
 
-        Text ChangeOf(MemberField field) => field.Change(edit.Seen, wanted, facts.Directory.LabelOf);
+        Text ChangeOf(MemberField field) => field.DescribeChange(edit.Seen, wanted, facts.Directory.LabelOf);
     }
 
     private static IEnumerable<Text> WarningsOfEdit(MemberRecord seen, MemberRecord wanted, MemberFacts facts)
@@ -368,7 +368,7 @@ public static class MemberActs
         if (MemberStates.HasEnded(record.State))
             return MemberDecision.Refuse(WrongState(record));
         if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } recordOnDate)
-            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", TooEarly(facts)));
+            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", BeforeFirstRecord(facts)));
         var timeline = MemberTimeline.From(facts.History, facts.Now);
         var moved = timeline.Change(
             move.From,
@@ -396,8 +396,8 @@ public static class MemberActs
             null,
             moved.RowsSince(timeline, facts.Now, facts.Cause),
             posts,
-            MemberField.Get("cell").Change(recordOnDate, wanted, facts.Directory.LabelOf),
-            Describe(posts, facts.Directory.Roles)
+            MemberField.Get("cell").DescribeChange(recordOnDate, wanted, facts.Directory.LabelOf),
+            DescribeEndedPosts(posts, facts.Directory.Roles)
         );
     }
 
@@ -426,7 +426,7 @@ public static class MemberActs
     private static MemberDecision End(EndMember end, MemberRecord record, MemberFacts facts)
     {
         var errors = new Dictionary<string, Text>();
-        if (!Exits.Contains(end.State))
+        if (!ExitStates.Contains(end.State))
             errors.Add("state", new("Đề nghị chọn việc đã xảy ra.", "Choose what has happened."));
         if (end.State != MemberStates.Deceased)
             RequirePaper(end.Paper, errors, facts.Today);
@@ -452,16 +452,16 @@ public static class MemberActs
     )
     {
         if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } recordOnDate)
-            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", TooEarly(facts)));
-        if (effect.MayApply(recordOnDate) is not null || effect.MayApply(record) is not null)
+            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", BeforeFirstRecord(facts)));
+        if (effect.FindRefusal(recordOnDate) is not null || effect.FindRefusal(record) is not null)
             return MemberDecision.Refuse(WrongState(record));
         var after = effect.Apply(recordOnDate);
         return new(
             null,
-            MemberHistory.Change(facts.History, effect, facts.Now, facts.Cause),
+            MemberHistory.BuildEffectRows(facts.History, effect, facts.Now, facts.Cause),
             posts,
-            MemberField.Get("state").Change(recordOnDate, after),
-            Describe(posts, facts.Directory.Roles)
+            MemberField.Get("state").DescribeChange(recordOnDate, after),
+            DescribeEndedPosts(posts, facts.Directory.Roles)
         );
     }
 
@@ -488,7 +488,7 @@ public static class MemberActs
         OrganisationDirectory directory
     ) => directory.IsWithin(from, post.Organisation, day) && !directory.IsWithin(to, post.Organisation, day);
 
-    private static ImmutableArray<Text> Describe(ImmutableArray<Position> ended, Roles roles) =>
+    private static ImmutableArray<Text> DescribeEndedPosts(ImmutableArray<Position> ended, Roles roles) =>
         [
             .. ended.Select(post => new Text(
                 $"Chức danh {roles.NameOf(post.Role).ToLowerInvariant()} kết thúc theo.",
@@ -499,7 +499,7 @@ public static class MemberActs
     /// <summary>Returns the errors of a form by field.</summary>
     /// <param name="seen">null for a new member</param>
     /// <param name="wanted">what was typed, with the dates that follow from it</param>
-    private static Dictionary<string, Text> Faults(
+    private static Dictionary<string, Text> ValidateFields(
         MemberRecord? seen,
         MemberRecord typed,
         MemberRecord wanted,
@@ -507,20 +507,20 @@ public static class MemberActs
     )
     {
         var errors = new Dictionary<string, Text>();
-        var derived = MemberField.Differing(typed, wanted).Select(field => field.Id);
-        var source =
+        var derivedFields = MemberField.DifferingFields(typed, wanted).Select(field => field.Id);
+        var sourceField =
             typed.OfficialDate is not null && typed.OfficialDate != seen?.OfficialDate ? "officialDate" : "joinDate";
         foreach (var (field, sentence) in facts.Rules.FaultsOf(seen, wanted))
             // the user did not type a derived date, so its error is shown at the source date, and only as the first
             // error
-            if (!derived.Contains(field) || errors.Count == 0)
-                errors.TryAdd(derived.Contains(field) ? source : field, sentence);
+            if (!derivedFields.Contains(field) || errors.Count == 0)
+                errors.TryAdd(derivedFields.Contains(field) ? sourceField : field, sentence);
         if (wanted.Cell != seen?.Cell && FaultOfCell(wanted.Cell, facts.Today, facts.Directory) is { } fault)
             errors.Add("cell", fault);
         if (
             wanted.Joined is { } joined
             && joined != seen?.Joined
-            && EndOf(wanted, facts) is { } end
+            && MembershipEndDay(wanted, facts) is { } end
             && end < joined.First
         )
             errors.TryAdd(
@@ -534,7 +534,7 @@ public static class MemberActs
     }
 
     /// <summary>The day on which the membership ended. Null for an expulsion, whose day not every editor may know.</summary>
-    private static DateOnly? EndOf(MemberRecord record, MemberFacts facts) =>
+    private static DateOnly? MembershipEndDay(MemberRecord record, MemberFacts facts) =>
         MemberStates.HasEnded(record.State) && record.State != MemberStates.Expelled && facts.History.Length > 0
             ? MemberAmendments.LastEnd(MemberTimeline.From(facts.History, facts.Now))?.Day
             : null;
@@ -557,8 +557,8 @@ public static class MemberActs
     internal static Text? FaultOfArrivalDay(MemberEffect effect, MemberRecord after, OrganisationDirectory directory)
     {
         if (directory.Find(after.Cell) is { } cell && effect.From < cell.Founded)
-            return TreeCheck.FoundedOn(cell);
-        return effect is MovedIn && effect.From < after.JoinDate ? MemberTimeline.AdmittedOn(after) : null;
+            return TreeCheck.DescribeFounding(cell);
+        return effect is MovedIn && effect.From < after.JoinDate ? MemberTimeline.BeforeAdmissionMessage(after) : null;
     }
 
     /// <param name="today">if given, the cell must still exist today; null: only the given day is checked</param>
@@ -574,7 +574,7 @@ public static class MemberActs
                 $"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.",
                 $"{found.NameEn} is not a cell. Choose a cell."
             )
-        : found.Dissolved < (today > on ? today : on) ? TreeCheck.EndedOn(found)
+        : found.Dissolved < (today > on ? today : on) ? TreeCheck.DescribeEnd(found)
         : null;
 
     private static void RequirePaper(PaperMark? paper, Dictionary<string, Text> errors, DateOnly today)
@@ -587,7 +587,7 @@ public static class MemberActs
             errors.Add("paperDate", FutureDate("paperDate", day).Sentence);
     }
 
-    private static Text TooEarly(MemberFacts facts) =>
+    private static Text BeforeFirstRecord(MemberFacts facts) =>
         new(
             $"Danh sách chỉ biết người này từ {facts.History.Min(row => row.ValidFrom).Print()}.",
             $"The register has no record of this person before {facts.History.Min(row => row.ValidFrom).Print()}."
@@ -617,7 +617,7 @@ public static class MemberActs
                 + $"“{MemberStates.UnrestrictedLabelOf(record.State).En}”."
         );
 
-    private static readonly Refusal Unknown = new(
+    private static readonly Refusal PersonNotFound = new(
         "not-found",
         "Không tìm thấy người này trong danh sách.",
         "This person is not in the register."

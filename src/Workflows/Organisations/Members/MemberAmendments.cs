@@ -94,7 +94,7 @@ public static class MemberAmendments
         var before = MemberTimeline.From(facts.History, facts.Now);
         if (LastEnd(before) is not var (day, member, ended))
             return MemberDecision.Refuse(NothingToAmend);
-        if (IsOfCase(facts, day, row => row.Record.State == ended.State))
+        if (IsWrittenByCase(facts, day, row => row.Record.State == ended.State))
             return MemberDecision.Refuse(DecidedInCase);
         if (correctedDate == day)
             return MemberDecision.Refuse(MemberActs.Unchanged);
@@ -109,7 +109,7 @@ public static class MemberAmendments
         var posts = PostsEndedBefore(day, member.Id, facts);
         var name = MemberStates.UnrestrictedLabelOf(ended.State);
         if (correctedDate is not { } date)
-            return BuildDecision(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
+            return BuildDecision(before, after, ReopenPosts(posts, after, facts), DescribeUndo(name, day), facts);
         if (MemberActs.FaultOfEndDay(after, date, facts.Directory) is { } fault)
             return Refuse("from", fault);
         after = after.Change(date, record =>
@@ -123,7 +123,7 @@ public static class MemberAmendments
             before,
             after,
             [.. posts.Select(post => post.EndedBefore(date))],
-            Redated(name, day, date),
+            DescribeDateChange(name, day, date),
             facts
         );
     }
@@ -133,20 +133,20 @@ public static class MemberAmendments
         var before = MemberTimeline.From(facts.History, facts.Now);
         if (LastMove(before) is not var (day, left, arrived))
             return MemberDecision.Refuse(NothingToAmend);
-        if (IsOfCase(facts, day, row => row.Cell == arrived.Cell))
+        if (IsWrittenByCase(facts, day, row => row.Cell == arrived.Cell))
             return MemberDecision.Refuse(DecidedInCase);
         if (correctedDate == day)
             return MemberDecision.Refuse(MemberActs.Unchanged);
         if (MemberActs.IsMerger(day, left, arrived, facts.Directory))
-            return Refuse("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
+            return Refuse("from", TreeCheck.DescribeEnd(facts.Directory.Get(left.Cell)));
 
         var after = before.Change(day, record => record with { Cell = left.Cell });
-        Position[] postsLeft =
+        Position[] postsLeftBehind =
         [
             .. PostsEndedBefore(day, left.Id, facts)
                 .Where(post => MemberActs.IsLeftBehind(post, left.Cell, arrived.Cell, day, facts.Directory)),
         ];
-        var postsThere = facts
+        var postsInNewCell = facts
             .Directory.AllPostsOf(left.Id)
             .Where(post => post.Organisation == arrived.Cell && post.Role != Roles.Administrator && post.IsOpenAt(day));
         var cell = facts.Directory.NameOf(arrived.Cell);
@@ -155,21 +155,21 @@ public static class MemberAmendments
             return BuildDecision(
                 before,
                 after,
-                [.. Reopened(postsLeft, after, facts), .. postsThere.Select(post => post.EndedBefore(day))],
-                Undone(name, day),
+                [.. ReopenPosts(postsLeftBehind, after, facts), .. postsInNewCell.Select(post => post.EndedBefore(day))],
+                DescribeUndo(name, day),
                 facts
             );
-        var cameOn = after
+        var joinedPreviousCellOn = after
             .Changes(record => record.Cell)
             .Select(move => move.Day)
             .DefaultIfEmpty(after.Stretches[0].From)
             .Last();
-        if (date <= cameOn)
+        if (date <= joinedPreviousCellOn)
             return Refuse(
                 "from",
                 new(
-                    $"Ngày chuyển phải sau {cameOn.Print()}, ngày vào chi bộ trước.",
-                    $"The move must be after {cameOn.Print()}, when the member joined the previous cell."
+                    $"Ngày chuyển phải sau {joinedPreviousCellOn.Print()}, ngày vào chi bộ trước.",
+                    $"The move must be after {joinedPreviousCellOn.Print()}, when the member joined the previous cell."
                 )
             );
         if (LastEnd(after) is { Day: var end } && date >= end)
@@ -184,8 +184,8 @@ public static class MemberAmendments
         return BuildDecision(
             before,
             after,
-            [.. postsLeft.Select(post => post.EndedBefore(date))],
-            Redated(name, day, date),
+            [.. postsLeftBehind.Select(post => post.EndedBefore(date))],
+            DescribeDateChange(name, day, date),
             facts
         );
     }
@@ -243,24 +243,24 @@ public static class MemberAmendments
     {
         var isOut = MemberTimeline.From(history, now).Stretches.All(period => period.Record.State == MemberStates.Out);
         var wasIn = history.Any(row => row.Record.State != MemberStates.Out);
-        return isOut && wasIn && !IsOfCase(history[^1]) ? history[^1] : null;
+        return isOut && wasIn && !IsWrittenByCase(history[^1]) ? history[^1] : null;
     }
 
     /// <summary>Checks whether a case wrote the first of the latest consecutive rows that give this value for the day.</summary>
-    private static bool IsOfCase(MemberFacts facts, DateOnly day, Func<MemberRow, bool> hasValue) =>
+    private static bool IsWrittenByCase(MemberFacts facts, DateOnly day, Func<MemberRow, bool> hasValue) =>
         facts.History.Where(row => row.Covers(day)).Reverse().TakeWhile(hasValue).LastOrDefault() is { } first
-        && IsOfCase(first);
+        && IsWrittenByCase(first);
 
     /// <summary>
     /// The cause of a row that a case wrote has the form "case/entry". See <see cref="MemberRow.CauseOf"/>.
     /// </summary>
-    private static bool IsOfCase(MemberRow row) => row.Cause.Contains('/', StringComparison.Ordinal);
+    private static bool IsWrittenByCase(MemberRow row) => row.Cause.Contains('/', StringComparison.Ordinal);
 
     private static Position[] PostsEndedBefore(DateOnly day, PersonId person, MemberFacts facts) =>
         [.. facts.Directory.AllPostsOf(person).Where(post => post.To == day.AddDays(-1))];
 
     /// <summary>Reopens ended posts, except those that were given to somebody else in the meantime.</summary>
-    private static ImmutableArray<Position> Reopened(
+    private static ImmutableArray<Position> ReopenPosts(
         IEnumerable<Position> ended,
         MemberTimeline holder,
         MemberFacts facts
@@ -273,17 +273,17 @@ public static class MemberAmendments
                         (other.Organisation, other.Role) == (post.Organisation, post.Role) && other.From > post.To
                     )
                 )
-                .Select(post => MemberPosts.Reopened(post, holder)),
+                .Select(post => MemberPosts.Reopen(post, holder)),
         ];
 
-    private static Text Undone(Text name, DateOnly day) =>
+    private static Text DescribeUndo(Text name, DateOnly day) =>
         new(
             $"Bỏ việc ghi nhầm “{name.Vi}” ngày {day.Print()}.",
             $"Undone: “{name.En}” on {day.Print()}, recorded by mistake."
         );
 
-    private static Text Redated(Text name, DateOnly day, DateOnly date) =>
-        Changes.Describe(name, new($"{day.Print()}"), new($"{date.Print()}"));
+    private static Text DescribeDateChange(Text name, DateOnly oldDate, DateOnly newDate) =>
+        Changes.Describe(name, new($"{oldDate.Print()}"), new($"{newDate.Print()}"));
 
     private static MemberDecision Refuse(string field, Text sentence) =>
         MemberDecision.Refuse(Refusal.ForField(field, "invalid", sentence));

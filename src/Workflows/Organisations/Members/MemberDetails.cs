@@ -9,7 +9,7 @@ public sealed record MemberDetail(string Id, Text Label, ImmutableArray<string> 
 public static class MemberDetails
 {
     /// <summary>The id of an office's own detail is its title after this prefix.</summary>
-    public const string OwnPrefix = "own:";
+    public const string CustomPrefix = "own:";
 
     public const string Phone = "phone",
         Address = "address",
@@ -54,17 +54,17 @@ public static class MemberDetails
 
     public static readonly ImmutableArray<string> KnownIds = [.. Known.Select(detail => detail.Id)];
 
-    public static bool IsOwn(string id) => id.StartsWith(OwnPrefix, StringComparison.Ordinal);
+    public static bool IsCustom(string id) => id.StartsWith(CustomPrefix, StringComparison.Ordinal);
 
-    public static bool IsDetail(string id) => IsOwn(id) || KnownIds.Contains(id);
+    public static bool IsDetail(string id) => IsCustom(id) || KnownIds.Contains(id);
 
     /// <summary>An office's own detail has its title in both languages.</summary>
     public static Text LabelOf(string id) =>
-        IsOwn(id) ? new(id[OwnPrefix.Length..]) : Known.FirstOrDefault(detail => detail.Id == id)?.Label ?? new(id);
+        IsCustom(id) ? new(id[CustomPrefix.Length..]) : Known.FirstOrDefault(detail => detail.Id == id)?.Label ?? new(id);
 
     /// <summary>Returns each id once: the known details in their order, then the office's own by title.</summary>
     public static IEnumerable<string> Sort(IEnumerable<string> ids) =>
         ids.Distinct(IdComparer)
-            .OrderBy(id => IsOwn(id) ? KnownIds.Length : KnownIds.IndexOf(id))
+            .OrderBy(id => IsCustom(id) ? KnownIds.Length : KnownIds.IndexOf(id))
             .ThenBy(TextFolding.Fold, StringComparer.Ordinal);
 }

@@ -170,10 +170,10 @@ public sealed record MemberField(
             Becomes = true,
         };
 
-    public static ImmutableArray<MemberField> Differing(MemberRecord one, MemberRecord other) =>
+    public static ImmutableArray<MemberField> DifferingFields(MemberRecord one, MemberRecord other) =>
         [
             .. All.Where(field => !Equals(field.Read(one), field.Read(other))),
-            .. one.Details.Differing(other.Details).Select(OfDetail),
+            .. one.Details.DifferingIds(other.Details).Select(OfDetail),
         ];
 
     /// <summary>The value in words; empty when there is none.</summary>
@@ -200,7 +200,7 @@ public sealed record MemberField(
         };
 
     /// <summary>"Ngày sinh: 1961 → 25/09/1961".</summary>
-    public Text Change(MemberRecord from, MemberRecord to, Func<OrganisationId, Text>? organisation = null) =>
+    public Text DescribeChange(MemberRecord from, MemberRecord to, Func<OrganisationId, Text>? organisation = null) =>
         Changes.Describe(Name, Print(from, organisation), Print(to, organisation));
 }
 

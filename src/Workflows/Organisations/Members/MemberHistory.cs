@@ -64,7 +64,7 @@ public static class MemberHistory
     /// <summary>Returns the cell that counted the member before their cell of the given day. Null if there was no other cell.</summary>
     public static OrganisationId? FormerCell(IReadOnlyList<MemberRow> rows, DateOnly on, Instant at)
     {
-        var counted = Known(rows, at)
+        var counted = KnownStretches(rows, at)
             .Where(period => period.From <= on && period.Record.IsMember)
             .Select(period => period.Record.Cell)
             .ToArray();
@@ -75,7 +75,7 @@ public static class MemberHistory
     /// Returns the rows that an effect adds. The change applies from the effect's day on. Later days may already have other values, such as
     /// a move that was entered before an earlier-dated recognition. Each such stretch gets its own row, so that neither change is lost.
     /// </summary>
-    public static ImmutableArray<MemberRow> Change(
+    public static ImmutableArray<MemberRow> BuildEffectRows(
         IReadOnlyList<MemberRow> rows,
         MemberEffect effect,
         Instant recordedAt,
@@ -100,19 +100,19 @@ public static class MemberHistory
             if (begins > effect.Last)
                 break;
             // a change that is dated too early holds from the first day on which it is possible
-            var isTooEarly = recordBeforeChange is null && effect.MayApply(record) is not null;
+            var isTooEarly = recordBeforeChange is null && effect.FindRefusal(record) is not null;
             if (isTooEarly)
                 continue;
             var changed = recordBeforeChange is null
                 ? effect.Apply(record)
-                : effect.CarryInto(record, recordBeforeChange);
+                : effect.ApplyToLaterPeriod(record, recordBeforeChange);
             recordBeforeChange ??= record;
             // A new state may start before the first known day (the person applied earlier). A change of a detail, such
             // as the mentor, does
             // not extend the state backwards. Nor does a recognition: nothing says that this cell counted the member then.
             var staysMember = record.IsMember && changed.IsMember;
             var startsEarlier = begins == start && changed.State != record.State && !staysMember;
-            Add(added, new MemberRow(changed, startsEarlier ? from : begins, ends, recordedAt, cause));
+            AddOrExtend(added, new MemberRow(changed, startsEarlier ? from : begins, ends, recordedAt, cause));
         }
         return added.Count > 0
             ? added.ToImmutable()
@@ -126,7 +126,7 @@ public static class MemberHistory
     /// replaces it. With a start day the edit is a change from that day; without one it corrects all days. A later day with a different
     /// value keeps it. Empty if nothing changes.
     /// </summary>
-    public static ImmutableArray<MemberRow> Edit(
+    public static ImmutableArray<MemberRow> BuildEditRows(
         IReadOnlyList<MemberRow> rows,
         MemberRecord seen,
         MemberRecord wanted,
@@ -135,7 +135,7 @@ public static class MemberHistory
         string cause
     )
     {
-        var fields = MemberField.Differing(seen, wanted);
+        var fields = MemberField.DifferingFields(seen, wanted);
         var added = ImmutableArray.CreateBuilder<MemberRow>();
         if (rows.Count == 0 || fields.IsEmpty)
             return [];
@@ -145,7 +145,7 @@ public static class MemberHistory
                 .Where(field => Equals(field.Read(record), field.Read(seen)))
                 .Aggregate(record, (result, field) => field.Take(result, wanted));
             if (changed != record)
-                Add(added, new MemberRow(changed, begins, ends, recordedAt, cause));
+                AddOrExtend(added, new MemberRow(changed, begins, ends, recordedAt, cause));
         }
         return added.ToImmutable();
     }
@@ -184,12 +184,12 @@ public static class MemberHistory
 
     /// <summary>Checks whether a cell counts the person on at least one day from the given date on.</summary>
     public static bool IsCountedSince(IReadOnlyList<MemberRow> rows, OrganisationId cell, DateOnly day, Instant now) =>
-        Known(rows, now).Any(known => known.Record.IsMember && known.Record.Cell == cell && !(known.To < day));
+        KnownStretches(rows, now).Any(known => known.Record.IsMember && known.Record.Cell == cell && !(known.To < day));
 
     /// <summary>
     /// Returns all stretches of a person's history in date order. Days without a record are left out.
     /// </summary>
-    internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Known(
+    internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> KnownStretches(
         IReadOnlyList<MemberRow> rows,
         Instant at
     ) => rows.Count == 0 ? [] : Stretches(rows, rows.Min(row => row.ValidFrom), at);
@@ -217,7 +217,7 @@ public static class MemberHistory
     }
 
     /// <summary>Adds a row, or extends the previous row if it is adjacent and has the same record.</summary>
-    internal static void Add(ImmutableArray<MemberRow>.Builder added, MemberRow row)
+    internal static void AddOrExtend(ImmutableArray<MemberRow>.Builder added, MemberRow row)
     {
         if (
             added.Count > 0

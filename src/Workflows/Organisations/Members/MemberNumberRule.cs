@@ -24,8 +24,8 @@ public static class MemberNumberRule
     {
         if (string.IsNullOrWhiteSpace(after.MemberNumber) || after.State == MemberStates.Out)
             return null;
-        var returns = before?.State == MemberStates.Out || (before?.IsMember == false && after.IsMember);
-        return returns || !SameWords.Are(before?.MemberNumber, after.MemberNumber) ? after.MemberNumber : null;
+        var isReturning = before?.State == MemberStates.Out || (before?.IsMember == false && after.IsMember);
+        return isReturning || !SameWords.AreEqual(before?.MemberNumber, after.MemberNumber) ? after.MemberNumber : null;
     }
 
     /// <summary>
@@ -36,12 +36,12 @@ public static class MemberNumberRule
         others.Any(other =>
             other.Id != member.Id
             && other.State != MemberStates.Out
-            && SameWords.Are(other.MemberNumber, member.MemberNumber)
+            && SameWords.AreEqual(other.MemberNumber, member.MemberNumber)
             && !IsEarlierEntry(other, member)
         );
 
     private static bool IsEarlierEntry(MemberRecord other, MemberRecord member) =>
         MemberStates.HasLeft(other.State)
-        && SameWords.Are(other.Name, member.Name)
+        && SameWords.AreEqual(other.Name, member.Name)
         && other.BirthDate == member.BirthDate;
 }

@@ -5,7 +5,7 @@ internal static class MemberPosts
 {
     /// <summary>The post without its end. If its holder has left since, it ends the day before they left.</summary>
     /// <param name="holder">the holder's history after the mistake is undone</param>
-    public static Position Reopened(Position ended, MemberTimeline holder)
+    public static Position Reopen(Position ended, MemberTimeline holder)
     {
         var open = ended with { To = null };
         if (ended.To is not { } lastDay || ended.Role == Roles.Administrator)

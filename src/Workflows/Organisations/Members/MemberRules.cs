@@ -20,7 +20,7 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     private const int MaxNumberLength = 30;
     private const int MaxDetailLength = 1000;
     private const int MaxTitleLength = 200;
-    private const int MaxOwnDetails = 40;
+    private const int MaxCustomDetails = 40;
 
     private static readonly DateOnly Earliest = new(1900, 1, 1);
     private static readonly MemberField Birth = MemberField.Get("birthDate");
@@ -30,8 +30,8 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     private static readonly MemberField Official = MemberField.Get("officialDate");
     private static readonly MemberField Voting = MemberField.Get("votingFrom");
 
-    private static readonly MemberField[] AfterBirth = [Admission, Decision, Official, Voting, ProbationEnd];
-    private static readonly (MemberField Later, MemberField Earlier)[] Orders =
+    private static readonly MemberField[] DatesAfterBirth = [Admission, Decision, Official, Voting, ProbationEnd];
+    private static readonly (MemberField Later, MemberField Earlier)[] DateOrderRules =
     [
         (Official, Admission),
         (ProbationEnd, Admission),
@@ -57,10 +57,10 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
         var clashes = ClashesIn(after).ToArray();
         if (before is null || clashes.Length == 0)
             return clashes.Select(clash => new MemberFault(clash.Fields[0], clash.Sentence));
-        var changed = MemberField.Differing(before, after).Select(field => field.Id).ToHashSet();
-        var doubtful = ClashesIn(before).SelectMany(clash => clash.Fields).Except(changed).ToHashSet();
+        var changed = MemberField.DifferingFields(before, after).Select(field => field.Id).ToHashSet();
+        var alreadyFaulty = ClashesIn(before).SelectMany(clash => clash.Fields).Except(changed).ToHashSet();
         return clashes
-            .Where(clash => changed.Overlaps(clash.Fields) && !doubtful.Overlaps(clash.Fields))
+            .Where(clash => changed.Overlaps(clash.Fields) && !alreadyFaulty.Overlaps(clash.Fields))
             .Select(clash => new MemberFault(clash.Fields.First(changed.Contains), clash.Sentence));
     }
 
@@ -71,27 +71,27 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     /// </summary>
     /// <param name="before">null for a person who is new to the register</param>
     /// <param name="after">the record as it was entered</param>
-    /// <param name="probation">the length of probation in months</param>
-    public static MemberRecord WithDerivedDates(MemberRecord? before, MemberRecord after, int probation)
+    /// <param name="probationMonths">the length of probation in months</param>
+    public static MemberRecord WithDerivedDates(MemberRecord? before, MemberRecord after, int probationMonths)
     {
         if (
             (before?.State, before?.JoinDate, before?.OfficialDate) == (after.State, after.JoinDate, after.OfficialDate)
         )
             return after;
         var isProbationary = after.State == MemberStates.Probationary;
-        var wasEndDerived = after.ProbationEnd is null ? isProbationary : after.ProbationEnd == EndOf(before);
+        var wasEndDerived = after.ProbationEnd is null ? isProbationary : after.ProbationEnd == ProbationEndOf(before);
         if (after.ProbationEnd == before?.ProbationEnd && wasEndDerived)
-            after = after with { ProbationEnd = EndOf(after) };
+            after = after with { ProbationEnd = ProbationEndOf(after) };
         if (after.VotingFrom != before?.VotingFrom)
             return after;
         if (isProbationary)
             return after with { VotingFrom = null };
-        var follows = after.VotingFrom is { } voting
-            ? voting == (before!.OfficialDate ?? EndOf(before)) || voting < after.OfficialDate
+        var shouldDeriveVotingDate = after.VotingFrom is { } voting
+            ? voting == (before!.OfficialDate ?? ProbationEndOf(before)) || voting < after.OfficialDate
             : after.State == MemberStates.Official;
-        return follows ? after with { VotingFrom = after.OfficialDate ?? EndOf(after) } : after;
+        return shouldDeriveVotingDate ? after with { VotingFrom = after.OfficialDate ?? ProbationEndOf(after) } : after;
 
-        DateOnly? EndOf(MemberRecord? record) => record?.JoinDate?.AddMonths(probation);
+        DateOnly? ProbationEndOf(MemberRecord? record) => record?.JoinDate?.AddMonths(probationMonths);
     }
 
     private IEnumerable<Clash> ClashesIn(MemberRecord record)
@@ -118,13 +118,13 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
                 new($"Ngày sinh {born} không thể đúng.", $"{born} is not a valid date of birth.")
             );
         else
-            foreach (var field in AfterBirth)
+            foreach (var field in DatesAfterBirth)
                 if ((OrderClash(record, field, Birth) ?? AgeClash(record, field)) is { } clash)
                     yield return clash;
-        foreach (var (later, earlier) in Orders)
+        foreach (var (later, earlier) in DateOrderRules)
             if (OrderClash(record, later, earlier) is { } clash)
                 yield return clash;
-        foreach (var field in AfterBirth)
+        foreach (var field in DatesAfterBirth)
             if (field != ProbationEnd && DayOf(record, field) is { } day && day.First > today)
                 yield return new(
                     [field.Id],
@@ -137,7 +137,7 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
 
     private static Clash? LengthClash(KeyValuePair<string, string> detail)
     {
-        if (detail.Key.Length > MemberDetails.OwnPrefix.Length + MaxTitleLength)
+        if (detail.Key.Length > MemberDetails.CustomPrefix.Length + MaxTitleLength)
             return new(
                 [detail.Key],
                 new(
@@ -158,12 +158,12 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     }
 
     private static Clash? CountClash(DetailValues details) =>
-        details.OwnIds.ToArray() is { Length: > MaxOwnDetails } ids
+        details.OwnIds.ToArray() is { Length: > MaxCustomDetails } ids
             ? new(
                 ids,
                 new(
-                    $"Mỗi đảng viên có nhiều nhất {MaxOwnDetails} cột do đơn vị tự đặt.",
-                    $"A member can have at most {MaxOwnDetails} of the office’s own columns."
+                    $"Mỗi đảng viên có nhiều nhất {MaxCustomDetails} cột do đơn vị tự đặt.",
+                    $"A member can have at most {MaxCustomDetails} of the office’s own columns."
                 )
             )
             : null;

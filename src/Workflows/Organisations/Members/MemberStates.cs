@@ -68,8 +68,8 @@ public static class MemberStates
     /// <summary>
     /// Returns the state to show to a reader. A reader who may see no sanctions sees an expelled person only as no longer on a list.
     /// </summary>
-    public static string Redact(string state, SanctionVisibility told) =>
-        state == Expelled && told == SanctionVisibility.Nothing ? Out : state;
+    public static string Redact(string state, SanctionVisibility visibility) =>
+        state == Expelled && visibility == SanctionVisibility.Nothing ? Out : state;
 
     /// <summary>Returns a name of the state that any reader may see, for use in refusals.</summary>
     internal static Text UnrestrictedLabelOf(string state) => LabelOf(Redact(state, SanctionVisibility.Nothing));

@@ -12,7 +12,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
     public ImmutableArray<MemberStretch> Stretches => periods;
 
     public static MemberTimeline From(IReadOnlyList<MemberRow> rows, Instant now) =>
-        new([.. MemberHistory.Known(rows, now).Select(known => new MemberStretch(known.Record, known.From, known.To))]);
+        new([.. MemberHistory.KnownStretches(rows, now).Select(known => new MemberStretch(known.Record, known.From, known.To))]);
 
     public MemberRecord? On(DateOnly day) =>
         periods.FirstOrDefault(period => period.From <= day && !(period.To < day))?.Record;
@@ -70,9 +70,9 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
             .Select(period => period.Record.Cell)
             .Distinct()
             .SelectMany(cell => MergersOf(cell, directory));
-        return new([.. SplitAt(mergers).Stretches.Select(Followed)]);
+        return new([.. SplitAt(mergers).Stretches.Select(MoveToSuccessor)]);
 
-        MemberStretch Followed(MemberStretch period) =>
+        MemberStretch MoveToSuccessor(MemberStretch period) =>
             !MemberStates.HasEnded(period.Record.State)
             && directory.SuccessorAt(period.Record.Cell, period.From) is { } successor
                 ? period with
@@ -106,7 +106,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
                 return fault;
             var wasMember = before.On(period.From) is { IsMember: true };
             if (record.IsMember && !wasMember && period.From < record.JoinDate)
-                return AdmittedOn(record);
+                return BeforeAdmissionMessage(record);
         }
         return null;
     }
@@ -117,7 +117,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
             .Stretches.SelectMany(period => rules.FaultsOf(before.On(period.From), period.Record))
             .FirstOrDefault();
 
-    internal static Text AdmittedOn(MemberRecord record) =>
+    internal static Text BeforeAdmissionMessage(MemberRecord record) =>
         new(
             $"{record.Name} vào Đảng ngày {record.Joined}; trước ngày đó chưa tính là đảng viên.",
             $"{record.Name} was admitted on {record.Joined} and is not counted as a member before that date."
@@ -128,9 +128,9 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
         if (directory.Find(period.Record.Cell) is not { } cell)
             return null;
         if (period.From < cell.Founded)
-            return TreeCheck.FoundedOn(cell);
+            return TreeCheck.DescribeFounding(cell);
         if (cell.Dissolved < (period.To ?? DateOnly.MaxValue))
-            return TreeCheck.EndedOn(cell);
+            return TreeCheck.DescribeEnd(cell);
         var wasNoCell = cell.Types.Any(type =>
             !OrganisationTypes.IsCell(type.Value) && !(type.To < period.From) && !(period.To < type.From)
         );
@@ -148,7 +148,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
         var rows = ImmutableArray.CreateBuilder<MemberRow>();
         foreach (var period in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
             if (before.On(period.From) != period.Record)
-                MemberHistory.Add(rows, new(period.Record, period.From, period.To, now, cause));
+                MemberHistory.AddOrExtend(rows, new(period.Record, period.From, period.To, now, cause));
         return rows.ToImmutable();
     }
 }

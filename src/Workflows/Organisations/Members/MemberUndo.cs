@@ -30,7 +30,7 @@ public static class MemberUndo
     /// <param name="cause">the cause to store in the new rows</param>
     public static (ImmutableArray<MemberRow> Rows, Text? Fault) BuildRows(
         IReadOnlyList<MemberRow> history,
-        IReadOnlySet<string> undone,
+        IReadOnlySet<string> causesToUndo,
         OrganisationDirectory directory,
         Instant now,
         string cause
@@ -40,13 +40,13 @@ public static class MemberUndo
         var timeline = current;
         var groups = history
             .Index()
-            .Where(row => undone.Contains(row.Item.Cause))
+            .Where(row => causesToUndo.Contains(row.Item.Cause))
             .GroupBy(row => row.Item.Cause, row => row.Index);
         foreach (var written in groups.Reverse())
         {
             var before = MemberTimeline.From([.. history.Take(written.Min())], now);
             var after = MemberTimeline.From([.. history.Take(written.Max() + 1)], now);
-            if (Reverted(timeline, before, after) is not { } reverted)
+            if (Revert(timeline, before, after) is not { } reverted)
                 return ([], BlockedByLaterChange(history[^1].Record.Name));
             timeline = reverted;
         }
@@ -56,7 +56,7 @@ public static class MemberUndo
     }
 
     /// <summary>Reverts one cause's changes. Returns null if a later act has changed the same state or cell again.</summary>
-    private static MemberTimeline? Reverted(MemberTimeline timeline, MemberTimeline before, MemberTimeline after)
+    private static MemberTimeline? Revert(MemberTimeline timeline, MemberTimeline before, MemberTimeline after)
     {
         var borders = before.Stretches.Concat(after.Stretches).Select(period => period.From);
         var reverted = ImmutableArray.CreateBuilder<MemberStretch>();
@@ -67,7 +67,7 @@ public static class MemberUndo
             var earlier = before.On(period.From)
                 ?? (after.On(period.From) is null ? written : written with { State = MemberStates.Out });
             var record = period.Record;
-            var details = earlier.Details.Differing(written.Details).Select(MemberField.OfDetail);
+            var details = earlier.Details.DifferingIds(written.Details).Select(MemberField.OfDetail);
             foreach (var field in Fields.Concat(details).Where(field => !HasSameValue(field, earlier, written)))
             {
                 if (HasSameValue(field, period.Record, written))

@@ -12,7 +12,7 @@ public static class NameCorrections
     /// <param name="isByCase">
     /// whether a case wrote a row; a case only corrects names, though not before its first day
     /// </param>
-    public static MemberRow? Since(IReadOnlyList<MemberRow> rows, Instant knownAt, Func<MemberRow, bool> isByCase)
+    public static MemberRow? FindCorrectionSince(IReadOnlyList<MemberRow> rows, Instant knownAt, Func<MemberRow, bool> isByCase)
     {
         if (MemberHistory.RowAsOf(rows, knownAt.Day, knownAt) is not { } first)
             return null;
@@ -23,10 +23,10 @@ public static class NameCorrections
             var next = MemberHistory.RowAsOf(rows, knownAt.Day, moment)!;
             if (next.Record.Name == name)
                 continue;
-            var holdsEarlier = rows.Any(row =>
+            var oldNameStillAppliesEarlier = rows.Any(row =>
                 row.ValidFrom < next.ValidFrom && MemberHistory.AsOf(rows, row.ValidFrom, moment)?.Name == name
             );
-            if (holdsEarlier && !isByCase(next))
+            if (oldNameStillAppliesEarlier && !isByCase(next))
                 break;
             latest = next;
         }

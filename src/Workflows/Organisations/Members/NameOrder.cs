@@ -15,7 +15,7 @@ public static class NameOrder
     private const string Tones = "\u0300\u0309\u0303\u0301\u0323"; // the five tone marks, in dictionary order
 
     // a few hundred words make up most names
-    private static readonly Recent<string, string> Keys = new(2_048, Key);
+    private static readonly Recent<string, string> WordKeyCache = new(2_048, BuildWordKey);
 
     /// <summary>Returns the sort key: "Nguyễn Văn Ân" is sorted under Ân. A number after the name is not a given name.</summary>
     public static string GetKey(string name)
@@ -29,13 +29,13 @@ public static class NameOrder
         words[0] = first;
         var count = 0;
         foreach (var word in words)
-            if (Keys.Get(word) is { Length: > 0 } key)
+            if (WordKeyCache.Get(word) is { Length: > 0 } key)
                 words[count++] = key;
         return string.Join(' ', words, 0, count);
     }
 
     // The ASCII characters after z mark the special letters. A tone is a digit at the end of the word, so it sorts before any letter.
-    private static string Key(string word)
+    private static string BuildWordKey(string word)
     {
         var key = new StringBuilder(word.Length + 2);
         var tone = -1;

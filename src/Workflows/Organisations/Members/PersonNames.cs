@@ -4,7 +4,7 @@ namespace Procedures.Organisations;
 public static class PersonNames
 {
     /// <summary>"NGUYỄN VĂN AN" and "nguyễn văn an" → "Nguyễn Văn An". A name in mixed case is taken as intended and is not changed.</summary>
-    public static string Written(string name)
+    public static string FixCapitalisation(string name)
     {
         var upperCount = name.Count(char.IsUpper);
         var lowerCount = name.Count(char.IsLower);

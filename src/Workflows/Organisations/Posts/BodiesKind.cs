@@ -20,7 +20,7 @@ internal sealed class BodiesKind : OverrideKind
     public override Text? New => new("Thêm tập thể", "Add a body");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files) =>
         Bodies.Shipped.Kinds.ToFrozenDictionary(
             body => body.Id,
             body => ImmutableArray.Create(new ContentPeriod(null, null, PostBook.ToJson(body)))
@@ -28,7 +28,7 @@ internal sealed class BodiesKind : OverrideKind
 
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<BodyKind>(content).Name;
 
-    public override Text Words(string key, JsonElement content, OverrideContext context)
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context)
     {
         var body = PostBook.Read<BodyKind>(content);
         return new(Describe(body, Language.Vietnamese), Describe(body, Language.English));
@@ -49,7 +49,7 @@ internal sealed class BodiesKind : OverrideKind
             }.OfType<string>()
         );
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context) =>
+    public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context) =>
         [
             new(Vi, FieldType.Text, new("Tên tập thể", "Body name"))
             {
@@ -60,7 +60,7 @@ internal sealed class BodiesKind : OverrideKind
             new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisation types"))
             {
                 Required = true,
-                Options = PostsKind.Types,
+                Options = PostsKind.OrganisationTypeOptions,
             },
             .. Bodies.Shipped.IsKnown(key)
                 ? (IEnumerable<Field>)[]
@@ -72,7 +72,7 @@ internal sealed class BodiesKind : OverrideKind
                         new("Thành viên là cấp ủy viên", "Its members belong to the committee")
                     ),
                 ],
-            .. now is null
+            .. currentContent is null
                 ? (IEnumerable<Field>)[]
                 :
                 [
@@ -83,9 +83,9 @@ internal sealed class BodiesKind : OverrideKind
                 ],
         ];
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
+    public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context)
     {
-        var body = PostBook.Read<BodyKind>(now);
+        var body = PostBook.Read<BodyKind>(currentContent);
         return new()
         {
             [Vi] = body.Vi,
@@ -96,15 +96,15 @@ internal sealed class BodiesKind : OverrideKind
         };
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
     {
         var form = new RuleFormValues(typed);
-        if (now is null)
+        if (currentContent is null)
             key = KeyOf(typed);
         var name = form.TextOf(Vi)!;
         // an office adds a body so that it can vote, so workflows may name it
         var body = (
-            now is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
+            currentContent is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
         ) with
         {
             Vi = name,
@@ -119,16 +119,16 @@ internal sealed class BodiesKind : OverrideKind
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
             )
         )
-            return OverrideContent.Wrong(Vi, "Đã có tập thể tên này.", "A body with this name already exists.");
+            return OverrideContent.Invalid(Vi, "Đã có tập thể tên này.", "A body with this name already exists.");
         return PostBook.FaultOf(body) is { } fault
-            ? OverrideContent.Wrong(At, fault.Vi, fault.En)
+            ? OverrideContent.Invalid(At, fault.Vi, fault.En)
             : new(PostBook.ToJson(body), []);
     }
 
     public override string KeyOf(JsonElement typed) =>
         Slug.Create(new RuleFormValues(typed).TextOf(Vi) ?? "", Bodies.Shipped.All);
 
-    public override Text? Fault(string key, JsonElement content, OverrideContext context)
+    public override Text? FindContentError(string key, JsonElement content, OverrideContext context)
     {
         try
         {
@@ -142,7 +142,7 @@ internal sealed class BodiesKind : OverrideKind
         }
     }
 
-    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+    public override IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key) =>
         graph
             .Uses.Where(use => use.Use is KindUse { OfBody: { } body } && body == key)
             .Select(use => use.Node.Id)

@@ -10,11 +10,11 @@ public sealed class PartyOffices(OrganisationDirectory organisations, Func<Organ
     public string Describe(PersonId person, DateOnly day)
     {
         DateOnly[] days = [day.AddDays(-1), day];
-        return string.Join(", ", Held(person, days).Select(office => office.Name).Distinct());
+        return string.Join(", ", OfficesHeldOn(person, days).Select(office => office.Name).Distinct());
     }
 
     /// <summary>Returns the posts, and then the seats, that a person holds on any of the days.</summary>
-    internal IEnumerable<PartyOffice> Held(PersonId person, params DateOnly[] days)
+    internal IEnumerable<PartyOffice> OfficesHeldOn(PersonId person, params DateOnly[] days)
     {
         foreach (var post in days.SelectMany(on => organisations.PostsOf(person, on)))
             if (DescribePost(post) is { } name)
@@ -27,10 +27,10 @@ public sealed class PartyOffices(OrganisationDirectory organisations, Func<Organ
     private string? DescribePost(Position post) =>
         post.Role switch
         {
-            Roles.CellSecretary or Roles.CommitteeSecretary => $"Bí thư {Committee(post.Organisation)}",
-            Roles.CellDeputy => $"Phó bí thư {Committee(post.Organisation)}",
-            Roles.StandingDeputySecretary => $"Phó bí thư thường trực {Committee(post.Organisation)}",
-            Roles.InspectionHead => $"Chủ nhiệm Ủy ban kiểm tra {Committee(post.Organisation)}",
+            Roles.CellSecretary or Roles.CommitteeSecretary => $"Bí thư {CommitteeNameOf(post.Organisation)}",
+            Roles.CellDeputy => $"Phó bí thư {CommitteeNameOf(post.Organisation)}",
+            Roles.StandingDeputySecretary => $"Phó bí thư thường trực {CommitteeNameOf(post.Organisation)}",
+            Roles.InspectionHead => $"Chủ nhiệm Ủy ban kiểm tra {CommitteeNameOf(post.Organisation)}",
             _ => null,
         };
 
@@ -39,12 +39,12 @@ public sealed class PartyOffices(OrganisationDirectory organisations, Func<Organ
         {
             Bodies.CellCommittee => $"Chi ủy viên {nameOf(seat.Organisation)}",
             Bodies.FullCommittee => $"Ủy viên Ban chấp hành {nameOf(seat.Organisation)}",
-            Bodies.StandingCommittee => $"Ủy viên Ban thường vụ {Committee(seat.Organisation)}",
-            Bodies.InspectionCommission => $"Ủy viên Ủy ban kiểm tra {Committee(seat.Organisation)}",
+            Bodies.StandingCommittee => $"Ủy viên Ban thường vụ {CommitteeNameOf(seat.Organisation)}",
+            Bodies.InspectionCommission => $"Ủy viên Ủy ban kiểm tra {CommitteeNameOf(seat.Organisation)}",
             _ => null,
         };
 
-    private string Committee(OrganisationId organisation) => CommitteeNames.GetName(nameOf(organisation));
+    private string CommitteeNameOf(OrganisationId organisation) => CommitteeNames.GetName(nameOf(organisation));
 }
 
 /// <summary>An elected office: a post (<paramref name="Role"/>) or a seat (<paramref name="Body"/>).</summary>

@@ -64,24 +64,24 @@ public sealed class PostBook
     /// If the office withdraws one of its own, it stays known as retired, for the people who hold it.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public PostBook Over(OverrideSet layer)
+    public PostBook ApplyOverrides(OverrideSet layer)
     {
         return With(
-            Last<PostKind>(PostKindId, kind => kind with { Retired = true }, Roles.IsKnown),
-            Last<BodyKind>(BodyKindId, kind => kind with { Retired = true }, Bodies.IsKnown)
+            ReadLatestOverrides<PostKind>(PostKindId, kind => kind with { Retired = true }, Roles.IsKnown),
+            ReadLatestOverrides<BodyKind>(BodyKindId, kind => kind with { Retired = true }, Bodies.IsKnown)
         );
 
-        T[] Last<T>(string kind, Func<T, T> retired, Func<string, bool> isShipped)
+        T[] ReadLatestOverrides<T>(string kind, Func<T, T> retire, Func<string, bool> isShipped)
             where T : class =>
             [
                 .. layer
                     .Keys(kind)
-                    .Select(key => layer.Standing(kind, key))
+                    .Select(key => layer.CurrentEntriesOf(kind, key))
                     .Select(entries =>
                         entries[^1].Content is { } content ? Read<T>(content)
                         : !isShipped(entries[^1].Key)
                         && entries.LastOrDefault(entry => entry.Content is not null) is { Content: { } before }
-                            ? retired(Read<T>(before))
+                            ? retire(Read<T>(before))
                         : null
                     )
                     .OfType<T>(),

@@ -68,11 +68,11 @@ public sealed record PostCoverage(int Units, int Without)
             .Select(cell =>
                 place switch
                 {
-                    "decider" => competence?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsUsual)?.Decider,
-                    "proposer" => competence?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsUsual)?.Proposer,
+                    "decider" => competence?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsDefault)?.Decider,
+                    "proposer" => competence?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsDefault)?.Proposer,
                     _ => directory.Place(place, cell.Id, on),
                 }
             )
             .OfType<OrganisationId>()
-            .Where(organisation => !directory.IsOutside(organisation, on));
+            .Where(organisation => !directory.IsProvinceOutsideSystem(organisation, on));
 }

@@ -16,14 +16,14 @@ public sealed record PostKind(
     string En,
     ImmutableArray<string> At,
     ImmutableArray<string> StandIns,
-    int Order = PostKind.Last,
+    int Order = PostKind.LastOrder,
     string? Above = null,
     string? DoesVi = null,
     string? DoesEn = null,
     bool Retired = false
 )
 {
-    public const int Last = 200;
+    public const int LastOrder = 200;
 
     /// <summary>The stand-ins who act in the holder's place. All other stand-ins enter the work on behalf.</summary>
     public ImmutableArray<string> Deputies { get; init; } = [];

@@ -4,13 +4,13 @@ namespace Procedures.Organisations;
 public static class PostWords
 {
     /// <summary>What every holder may read.</summary>
-    private static readonly Text Reads = new(
+    private static readonly Text ReadAccessSentence = new(
         "Xem được hồ sơ của tổ chức mình và cấp dưới, trừ hồ sơ hạn chế",
         "Can view cases in the organisation and its units, except restricted cases"
     );
 
     /// <summary>The rights that an office may give to its own posts. The other rights belong only to shipped posts.</summary>
-    public static readonly ImmutableArray<PostRight> ToGive =
+    public static readonly ImmutableArray<PostRight> GrantableRights =
     [
         PostRight.Lead,
         PostRight.KeepMembers,
@@ -50,10 +50,10 @@ public static class PostWords
 
     private static string Describe(PostKind post, Roles roles, Language language)
     {
-        string Listed(IEnumerable<Text> labels) =>
+        string JoinLabels(IEnumerable<Text> labels) =>
             string.Join(", ", labels.Select(label => label.In(language).LowerFirst()));
-        var places = Listed(post.At.Select(OrganisationTypes.LabelOf));
-        var standIns = Listed(post.StandIns.Select(roles.LabelOf));
+        var places = JoinLabels(post.At.Select(OrganisationTypes.LabelOf));
+        var standIns = JoinLabels(post.StandIns.Select(roles.LabelOf));
         string?[] sentences =
         [
             post.Name.In(language),
@@ -65,7 +65,7 @@ public static class PostWords
             post.StandIns.IsEmpty
                 ? null
                 : $"{language.Say("Làm thay khi vắng", "Stand-ins during an absence")}: {standIns}",
-            post.At.IsEmpty ? null : Reads.In(language),
+            post.At.IsEmpty ? null : ReadAccessSentence.In(language),
             .. post.May.Select(right => Describe(right).In(language)),
         ];
         return string.Join(" ", sentences.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));

@@ -24,7 +24,7 @@ internal sealed class PostsKind : OverrideKind
     public override Text? New => new("Thêm chức danh", "Add a post");
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> Shipped(Shipped files) =>
+    public override IReadOnlyDictionary<string, ImmutableArray<ContentPeriod>> ReadShippedItems(Shipped files) =>
         Roles.Shipped.Kinds.ToFrozenDictionary(
             post => post.Id,
             post => ImmutableArray.Create(new ContentPeriod(null, null, PostBook.ToJson(post)))
@@ -32,12 +32,12 @@ internal sealed class PostsKind : OverrideKind
 
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<PostKind>(content).Name;
 
-    public override Text Words(string key, JsonElement content, OverrideContext context) =>
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context) =>
         PostWords.Describe(PostBook.Read<PostKind>(content), context.Known.Roles);
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OverrideContext context)
+    public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context)
     {
-        var post = now is { } content ? PostBook.Read<PostKind>(content) : null;
+        var post = currentContent is { } content ? PostBook.Read<PostKind>(content) : null;
         var others = context.Known.Roles.Kinds.Where(other =>
             other.Id != key
             && !other.At.IsEmpty
@@ -60,7 +60,7 @@ internal sealed class PostsKind : OverrideKind
                     new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisation types"))
                     {
                         Required = true,
-                        Options = Types,
+                        Options = OrganisationTypeOptions,
                     },
                 ],
             new(Does, FieldType.LongText, new("Làm việc gì", "Responsibilities")),
@@ -88,14 +88,14 @@ internal sealed class PostsKind : OverrideKind
                     {
                         Options =
                         [
-                            .. PostWords.ToGive.Select(right => new FieldOption(
-                                WordOf(right),
+                            .. PostWords.GrantableRights.Select(right => new FieldOption(
+                                JsonNameOf(right),
                                 PostWords.Describe(right)
                             )),
                         ],
                     },
                 ],
-            .. now is null || post!.May.Contains(PostRight.Administer)
+            .. currentContent is null || post!.May.Contains(PostRight.Administer)
                 ? (IEnumerable<Field>)[]
                 :
                 [
@@ -110,16 +110,16 @@ internal sealed class PostsKind : OverrideKind
         ];
     }
 
-    public override JsonObject Fill(string key, JsonElement now, OverrideContext context)
+    public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context)
     {
-        var post = PostBook.Read<PostKind>(now);
+        var post = PostBook.Read<PostKind>(currentContent);
         return new()
         {
             [Vi] = post.Vi,
             [En] = post.En,
             [At] = ToJsonArray(post.At),
             [Does] = post.DoesVi,
-            [May] = ToJsonArray(post.May.Select(WordOf)),
+            [May] = ToJsonArray(post.May.Select(JsonNameOf)),
             [Retired] = post.Retired,
             [StandIns] = new JsonArray([
                 .. post.StandIns.Select(role => new JsonObject
@@ -131,12 +131,12 @@ internal sealed class PostsKind : OverrideKind
         };
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? now, OverrideContext context)
+    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
     {
         var form = new RuleFormValues(typed);
-        if (now is null)
+        if (currentContent is null)
             key = KeyOf(typed);
-        var before = now is { } content ? PostBook.Read<PostKind>(content) : null;
+        var before = currentContent is { } content ? PostBook.Read<PostKind>(content) : null;
         var rows = form.Rows(StandIns);
         var name = form.TextOf(Vi)!;
         var post = (before ?? new PostKind(key, name, name, [], [])) with
@@ -150,23 +150,23 @@ internal sealed class PostsKind : OverrideKind
             StandIns = [.. rows.Select(row => row.TextOf(Post)!).Distinct()],
             Deputies = [.. rows.Where(row => row.IsYes(Deputy)).Select(row => row.TextOf(Post)!).Distinct()],
             May = Roles.Shipped.Find(key)?.May
-                ?? [.. PostWords.ToGive.Where(right => form.TextsOf(May).Contains(WordOf(right)))],
+                ?? [.. PostWords.GrantableRights.Where(right => form.TextsOf(May).Contains(JsonNameOf(right)))],
         };
         if (
             context.Known.Roles.Kinds.Any(other =>
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
             )
         )
-            return OverrideContent.Wrong(Vi, "Đã có chức danh tên này.", "A post with this name already exists.");
+            return OverrideContent.Invalid(Vi, "Đã có chức danh tên này.", "A post with this name already exists.");
         return context.Known.FaultOf(post) is { } fault
-            ? OverrideContent.Wrong(StandIns, fault.Vi, fault.En)
+            ? OverrideContent.Invalid(StandIns, fault.Vi, fault.En)
             : new(PostBook.ToJson(post), []);
     }
 
     public override string KeyOf(JsonElement typed) =>
         Slug.Create(new RuleFormValues(typed).TextOf(Vi) ?? "", Roles.Shipped.All);
 
-    public override Text? Fault(string key, JsonElement content, OverrideContext context)
+    public override Text? FindContentError(string key, JsonElement content, OverrideContext context)
     {
         try
         {
@@ -174,7 +174,7 @@ internal sealed class PostsKind : OverrideKind
             if (post.Id != key)
                 return new("Nội dung này của một chức danh khác.", "This content belongs to another post.");
             // the rights of a shipped post cannot be changed, and an office's post gets only rights that the form offers
-            var rights = Roles.Shipped.Find(key)?.May ?? PostWords.ToGive;
+            var rights = Roles.Shipped.Find(key)?.May ?? PostWords.GrantableRights;
             var hasExtraRights = post.May.Except(rights).Any();
             var isIncomplete = Roles.Shipped.IsKnown(key) ? rights.Except(post.May).Any() : post.At.IsEmpty;
             return hasExtraRights || isIncomplete ? RightsNotAllowed : context.Known.FaultOf(post);
@@ -185,7 +185,7 @@ internal sealed class PostsKind : OverrideKind
         }
     }
 
-    public override IEnumerable<UsedAt> UsedIn(WorkflowGraph graph, string key) =>
+    public override IEnumerable<UsedAt> FindUsages(WorkflowGraph graph, string key) =>
         [
             .. UnknownRoleOrPlace
                 .PostsIn(graph)
@@ -204,10 +204,10 @@ internal sealed class PostsKind : OverrideKind
         "This post has permissions that cannot be granted here."
     );
 
-    internal static ImmutableArray<FieldOption> Types { get; } =
+    internal static ImmutableArray<FieldOption> OrganisationTypeOptions { get; } =
     [.. OrganisationTypes.All.Select(type => new FieldOption(type, OrganisationTypes.LabelOf(type)))];
 
-    private static string WordOf(PostRight right) => JsonSerializer.SerializeToElement(right).GetString()!;
+    private static string JsonNameOf(PostRight right) => JsonSerializer.SerializeToElement(right).GetString()!;
 
     private static JsonArray ToJsonArray(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
 }

@@ -22,13 +22,13 @@ public sealed record Powers(Power? WithAll, ImmutableSortedDictionary<string, Po
         Power
     >(StringComparer.Ordinal);
 
-    public static readonly Powers Proposes = With(Power.Propose),
-        Decides = With(Power.Decide);
+    public static readonly Powers Proposes = ForAllGrades(Power.Propose),
+        Decides = ForAllGrades(Power.Decide);
 
-    public static Powers With(Power all) => new(all, None);
+    public static Powers ForAllGrades(Power all) => new(all, None);
 
     /// <summary>Returns the body's power over a grade, or null if the grade is not on its ballot.</summary>
-    public Power? Over(string grade) => WithAll ?? (ByGrade.TryGetValue(grade, out var power) ? power : null);
+    public Power? PowerFor(string grade) => WithAll ?? (ByGrade.TryGetValue(grade, out var power) ? power : null);
 }
 
 /// <summary><c>"decide"</c>, <c>"propose"</c>, or <c>{"warning": "decide", "expulsion": "propose"}</c>.</summary>
@@ -37,7 +37,7 @@ internal sealed class PowersJson : JsonConverter<Powers>
     public override Powers Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         if (reader.TokenType == JsonTokenType.String)
-            return Powers.With(ReadPower(ref reader));
+            return Powers.ForAllGrades(ReadPower(ref reader));
         if (reader.TokenType != JsonTokenType.StartObject)
             throw new JsonException("'may' must be propose or decide, either overall or for each grade.");
         var byGrade = ImmutableSortedDictionary.CreateBuilder<string, Power>(StringComparer.Ordinal);

@@ -39,16 +39,16 @@ public sealed class Roles
 
     private const string StandInPrefix = "for:";
 
-    private readonly FrozenDictionary<string, PostKind> known;
+    private readonly FrozenDictionary<string, PostKind> kindsById;
     private readonly FrozenDictionary<string, Text> labels;
-    private readonly ILookup<string, PostKind> ofType;
+    private readonly ILookup<string, PostKind> kindsByOrganisationType;
 
     internal Roles(ImmutableArray<PostKind> kinds)
     {
         Kinds = kinds;
-        known = kinds.ToFrozenDictionary(kind => kind.Id);
+        kindsById = kinds.ToFrozenDictionary(kind => kind.Id);
         labels = kinds.ToFrozenDictionary(kind => kind.Id, kind => new Text(kind.Vi, kind.Name.En));
-        ofType = kinds
+        kindsByOrganisationType = kinds
             .OrderBy(kind => kind.Order)
             .SelectMany(kind => kind.At.Distinct(), (kind, type) => (kind, type))
             .ToLookup(pair => pair.type, pair => pair.kind);
@@ -73,11 +73,11 @@ public sealed class Roles
     /// <summary>Returns the posts that an organisation of this type has, highest first.</summary>
     /// <param name="retired">also returns retired posts, which somebody may still hold</param>
     public ImmutableArray<string> ListForType(string type, bool retired = false) =>
-        [.. ofType[type].Where(kind => retired || !kind.Retired).Select(kind => kind.Id)];
+        [.. kindsByOrganisationType[type].Where(kind => retired || !kind.Retired).Select(kind => kind.Id)];
 
-    public PostKind? Find(string role) => known.GetValueOrDefault(role);
+    public PostKind? Find(string role) => kindsById.GetValueOrDefault(role);
 
-    public bool IsKnown(string role) => known.ContainsKey(role);
+    public bool IsKnown(string role) => kindsById.ContainsKey(role);
 
     /// <summary>Whether somebody acted as the second person of a form, which is not a post.</summary>
     public static bool IsConfirmer(string role) => role == Confirmer;
@@ -119,29 +119,29 @@ public sealed class Roles
     }
 
     /// <summary>Who steps in at the same organisation, in order; empty for an unknown role, whose work then goes to the organisation officer.</summary>
-    public ImmutableArray<string> ChainOf(string role) => Find(role)?.StandIns ?? [];
+    public ImmutableArray<string> StandInChainOf(string role) => Find(role)?.StandIns ?? [];
 
     /// <summary>Who does the work on behalf, further up, when nobody at the organisation can.</summary>
-    internal ImmutableArray<string> OnBehalfOf(string role) =>
+    internal ImmutableArray<string> OnBehalfChainOf(string role) =>
         IsInspection(role)
             ? [InspectionOfficer, InspectionHead, CommitteeSecretary, StandingDeputySecretary]
-            : [OrganisationOfficer, .. ChainOf(OrganisationOfficer)];
+            : [OrganisationOfficer, .. StandInChainOf(OrganisationOfficer)];
 
     /// <summary>
     /// Checks whether a post heads the body in which a role works. Inspection posts and people whom a case names are under the head of the
     /// inspection commission. All others, and whoever confirms a result, are under the secretary.
     /// </summary>
-    public bool Heads(string post, string works)
+    public bool IsHeadOf(string post, string role)
     {
-        var headed = PostOf(works);
-        var isNamedByCase = !IsKnown(headed) && headed != Confirmer;
-        return IsInspection(headed) || isNamedByCase
+        var headedPost = PostOf(role);
+        var isNamedByCase = !IsKnown(headedPost) && headedPost != Confirmer;
+        return IsInspection(headedPost) || isNamedByCase
             ? post == InspectionHead
             : post is CellSecretary or CommitteeSecretary;
     }
 
     /// <summary>Returns the matching post at the organisations above: for a cell's secretary, the committee's secretary.</summary>
-    internal string Above(string role) => Find(role)?.Above ?? role;
+    internal string MatchingPostAbove(string role) => Find(role)?.Above ?? role;
 
     /// <summary>
     /// Checks whether a post is a deputy of the role. A deputy acts in place of an absent head. Any other stand-in
@@ -150,5 +150,5 @@ public sealed class Roles
     internal bool IsDeputyOf(string deputy, string role) => Find(role)?.Deputies.Contains(deputy) == true;
 
     /// <summary>Checks whether the held post is the same as the role, under another name.</summary>
-    internal bool IsEqualTo(string held, string role) => Find(role)?.SameAs.Contains(held) == true;
+    internal bool IsSamePost(string held, string role) => Find(role)?.SameAs.Contains(held) == true;
 }

@@ -19,11 +19,11 @@ public enum SanctionVisibility
 /// </summary>
 public static class SanctionRights
 {
-    private static readonly string[] Committee = [Roles.CommitteeSecretary, Roles.StandingDeputySecretary];
+    private static readonly string[] CommitteeLeaderRoles = [Roles.CommitteeSecretary, Roles.StandingDeputySecretary];
 
     /// <param name="place">the member's cell, even after an expulsion; or the sanctioned organisation itself</param>
     /// <param name="reader">the person whose posts of today are checked</param>
-    public static SanctionVisibility Compute(
+    public static SanctionVisibility GetVisibility(
         OrganisationId place,
         PersonId reader,
         OrganisationDirectory directory,
@@ -41,13 +41,13 @@ public static class SanctionRights
             : directory.Place(Places.Above, place, today);
         return posts.Any(post =>
             post.Organisation == place && post.Role is Roles.CellSecretary or Roles.CommitteeSecretary
-            || post.Organisation == manager && Committee.Contains(post.Role)
+            || post.Organisation == manager && CommitteeLeaderRoles.Contains(post.Role)
         )
             ? SanctionVisibility.InForce
             : SanctionVisibility.Nothing;
     }
 
     /// <summary>Checks whether this level of access allows reading the sanction.</summary>
-    public static bool MayRead(this SanctionVisibility told, RegisterRecord sanction, DateOnly today) =>
-        told == SanctionVisibility.All || told == SanctionVisibility.InForce && Sanctions.IsInForce(sanction, today);
+    public static bool MayRead(this SanctionVisibility visibility, RegisterRecord sanction, DateOnly today) =>
+        visibility == SanctionVisibility.All || visibility == SanctionVisibility.InForce && Sanctions.IsInForce(sanction, today);
 }

@@ -12,10 +12,10 @@ public static class Sanctions
         Dissolution = "dissolution";
 
     /// <summary>Rule ids: how long after a removal a person gets no post, and how long each sanction delays a badge.</summary>
-    public const string RemovalBar = "removal.bar",
-        BadgeAfter = "badge.after.";
+    public const string RemovalBarRuleId = "removal.bar",
+        BadgeDelayRulePrefix = "badge.after.";
 
-    private const string PromotionBar = "promotion.bar.";
+    private const string PromotionBarRulePrefix = "promotion.bar.";
 
     private static readonly ImmutableArray<(string Id, Text Name)> Grades =
     [
@@ -43,20 +43,20 @@ public static class Sanctions
     /// <summary>The last day on which the person may not get a seat or a post; null if there is no such bar.</summary>
     /// <param name="months">returns the number of months that a rule sets on a day</param>
     public static DateOnly? NoPostUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
-        Last(
+        Latest(
             sanctions
                 .Where(record => record.Counts && GradeOf(record) == Removal)
                 // if the decision takes effect when it is announced, the bar starts on that day
                 .Select(record => record.From > DecidedOn(record) ? record.From : DecidedOn(record))
-                .Select(start => start.AddMonths(months(RemovalBar, start)))
+                .Select(start => start.AddMonths(months(RemovalBarRuleId, start)))
         );
 
     /// <summary>The last day on which the person may not get a badge; null if no sanction delays it.</summary>
     public static DateOnly? NoBadgeUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
-        Last(
+        Latest(
             sanctions
                 .Where(record => record.Counts && GradeOf(record) is Removal or Warning or Reprimand)
-                .Select(record => DecidedOn(record).AddMonths(months(BadgeAfter + GradeOf(record), DecidedOn(record))))
+                .Select(record => DecidedOn(record).AddMonths(months(BadgeDelayRulePrefix + GradeOf(record), DecidedOn(record))))
         );
 
     /// <summary>The last day on which the person gets no higher post. The bar runs from the sanction's entry into force.</summary>
@@ -64,13 +64,13 @@ public static class Sanctions
         IEnumerable<RegisterRecord> sanctions,
         Func<string, DateOnly, int> months
     ) =>
-        Last(
+        Latest(
             sanctions
                 .Where(sanction => sanction.Counts && GradeOf(sanction) is Removal or Warning or Reprimand)
                 .Select(sanction =>
-                    sanction.From.AddMonths(months(PromotionBar + GradeOf(sanction), sanction.From)).AddDays(-1)
+                    sanction.From.AddMonths(months(PromotionBarRulePrefix + GradeOf(sanction), sanction.From)).AddDays(-1)
                 )
         );
 
-    private static DateOnly? Last(IEnumerable<DateOnly> days) => days.Select(day => (DateOnly?)day).Max();
+    private static DateOnly? Latest(IEnumerable<DateOnly> days) => days.Select(day => (DateOnly?)day).Max();
 }

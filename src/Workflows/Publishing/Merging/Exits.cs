@@ -25,15 +25,15 @@ internal static class Exits
         var newSteps = changed!.Step!.Parent!;
         var inserted = new HashSet<string>();
         var waiting = new Queue<string>([first]);
-        var leadsOn = false;
+        var reachesNext = false;
         while (waiting.TryDequeue(out var step))
         {
-            leadsOn |= step == next && inserted.Count > 0;
+            reachesNext |= step == next && inserted.Count > 0;
             if (oldSteps[step] is null && inserted.Add(step))
                 foreach (var target in List(newSteps[step]).SelectMany(TargetsOf))
                     waiting.Enqueue(target);
         }
-        return leadsOn ? new(inserted, next) : null;
+        return reachesNext ? new(inserted, next) : null;
     }
 
     /// <summary>Checks whether one side has drawn a new arrow to a step. Inserting steps in front of it does not count.</summary>

@@ -13,14 +13,14 @@ internal static class MergedLayout
     {
         // the designer stores this checksum after its automatic layout
         var wasArrangedByHand = $"{Metadata(office["root"])?["arranged"]}" != $"{ChecksumOf(office)}";
-        var leading = StepsOf(wasArrangedByHand ? office : update)
+        var referenceSteps = StepsOf(wasArrangedByHand ? office : update)
             .Where(step => PositionOf(step) is not null)
             .ToArray();
-        var right = leading.Select(step => CoordinateOf(step, "x")).DefaultIfEmpty().Max() + Gap;
+        var right = referenceSteps.Select(step => CoordinateOf(step, "x")).DefaultIfEmpty().Max() + Gap;
         var left = StepsOf(merged).Select(step => CoordinateOf(step, "x")).DefaultIfEmpty().Min();
         foreach (var step in StepsOf(merged))
         {
-            var source = leading.FirstOrDefault(candidate => $"{candidate["id"]}" == $"{step["id"]}");
+            var source = referenceSteps.FirstOrDefault(candidate => $"{candidate["id"]}" == $"{step["id"]}");
             if (source is not null && Metadata(step) is { } metadata)
                 metadata["designer"] = Metadata(source)!["designer"]!.DeepClone();
             else if (PositionOf(step) is { } position)

@@ -43,12 +43,12 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
             return JsonOf(office);
         if (WorkflowPart.AreSame(origin, office))
             return JsonOf(update);
-        if (!WorkflowPart.CanSplit(origin, office, update) || ReplaceSameText(versions))
+        if (!WorkflowPart.CanSplit(origin, office, update) || BothReplaceSameText(versions))
             return Resolve(versions);
         var merged = versions.Any.Form is PartForm.Object or PartForm.Map
             ? (JsonNode)MergeProperties(versions)
             : MergeItems(versions);
-        return Wrapped(merged, versions.Any);
+        return WrapInExpression(merged, versions.Any);
     }
 
     /// <summary>Checks whether one side has removed a step to which the other has drawn an arrow.</summary>
@@ -61,7 +61,7 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
     /// Checks whether both sides replaced the same text in a list. If one replaced a with b and the other with c, a
     /// merge would give both b and c, which neither side wanted.
     /// </summary>
-    private static bool ReplaceSameText(PartVersions versions)
+    private static bool BothReplaceSameText(PartVersions versions)
     {
         if (versions.Any.Form != PartForm.Texts)
             return false;
@@ -143,11 +143,11 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
         };
 
     /// <summary>Puts a merged value into the expression in which Elsa stores that input.</summary>
-    private static JsonNode Wrapped(JsonNode value, WorkflowPart like)
+    private static JsonNode WrapInExpression(JsonNode value, WorkflowPart part)
     {
         if (
-            like.Input is null
-            || Outline.CopyOf(like.Json) is not JsonObject wrapper
+            part.Input is null
+            || Outline.CopyOf(part.Json) is not JsonObject wrapper
             || wrapper["expression"] is not JsonObject expression
         )
             return value;

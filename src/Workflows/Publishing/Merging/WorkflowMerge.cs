@@ -53,15 +53,15 @@ public sealed class WorkflowMerge
     public ImmutableArray<DefinitionChange> ChangesOf(MergeSide side)
     {
         var changes = PartChange.Between(workflows.Origin, workflows.Get(side));
-        var free = changes.Where(change =>
+        var nonConflicting = changes.Where(change =>
             !conflicts.Any(conflict => ChangePaths.Contains(conflict.Change.Path, change.Path))
         );
-        return DefinitionChanges.Describe(free, (side == MergeSide.Office ? office : update).ToDefinition(), context);
+        return DefinitionChanges.Describe(nonConflicting, (side == MergeSide.Office ? office : update).ToDefinition(), context);
     }
 
     /// <summary>Returns the merged workflow. It has the id and number of the office's version.</summary>
     /// <param name="choose">decides the conflict with a given path</param>
-    public WorkflowDocument Result(Func<string, MergeSide> choose)
+    public WorkflowDocument Merge(Func<string, MergeSide> choose)
     {
         var merged = Outline.ToDocument(new PartMerge(choose).Run(workflows), office);
         MergedLayout.Apply(merged.Json, office.Json, update.Json);
@@ -74,11 +74,11 @@ public sealed class WorkflowMerge
         var hasOneValue = origin is not null && !IsAboutItem(conflict);
         return new(
             conflict.Change.Path,
-            ChangeWords.InBoth(context, words => words.Place(conflict.Change)),
-            ChoiceOf(conflict, MergeSide.Update),
-            ChoiceOf(conflict, MergeSide.Office),
+            ChangeWords.InBothLanguages(context, words => words.DescribeLocation(conflict.Change)),
+            DescribeChoice(conflict, MergeSide.Update),
+            DescribeChoice(conflict, MergeSide.Office),
             hasOneValue
-                ? ChangeWords.InBoth(context, words => words.Values(origin, conflict.Versions.Office).First)
+                ? ChangeWords.InBothLanguages(context, words => words.DescribeValues(origin, conflict.Versions.Office).First)
                 : null
         );
     }
@@ -87,27 +87,27 @@ public sealed class WorkflowMerge
     private static bool IsAboutItem(PartConflict conflict) =>
         !conflict.IsOrder && conflict.Versions.Any.Parent?.Form == PartForm.Items;
 
-    private Text ChoiceOf(PartConflict conflict, MergeSide side)
+    private Text DescribeChoice(PartConflict conflict, MergeSide side)
     {
         var origin = conflict.Versions.Origin;
-        var own = conflict.Versions.Get(side);
+        var chosen = conflict.Versions.Get(side);
         var other = conflict.Versions.Get(side == MergeSide.Office ? MergeSide.Update : MergeSide.Office);
-        if (IsAboutItem(conflict) && own is null)
+        if (IsAboutItem(conflict) && chosen is null)
             return new("bỏ đi", "remove it");
         if (IsAboutItem(conflict) && other is null)
-            return Kept([.. PartChange.Between(origin, own)]);
-        var value = ChangeWords.InBoth(context, words => words.Values(own, other).First);
-        if (!conflict.IsExit || other is null || Exits.InsertionAt(origin, own) is null)
+            return DescribeKeeping([.. PartChange.Between(origin, chosen)]);
+        var value = ChangeWords.InBothLanguages(context, words => words.DescribeValues(chosen, other).First);
+        if (!conflict.IsExit || other is null || Exits.InsertionAt(origin, chosen) is null)
             return value;
-        var next = ChangeWords.InBoth(context, words => words.StepNames(other.Workflow, Exits.TargetsOf(other)));
+        var next = ChangeWords.InBothLanguages(context, words => words.StepNames(other.Workflow, Exits.TargetsOf(other)));
         return new($"{value.Vi}, rồi đến {next.Vi}", $"{value.En}, and then {next.En}");
     }
 
-    private Text Kept(PartChange[] changes)
+    private Text DescribeKeeping(PartChange[] changes)
     {
         if (changes is [])
             return new("giữ lại, vì có đường nối mới dẫn tới", "keep it, because a new connection leads to it");
-        var details = ChangeWords.InBoth(context, words => string.Join("; ", changes.Select(words.Phrase)));
+        var details = ChangeWords.InBothLanguages(context, words => string.Join("; ", changes.Select(words.DescribeAsPhrase)));
         return new($"giữ lại ({details.Vi})", $"keep it ({details.En})");
     }
 }

@@ -15,7 +15,7 @@ internal static class Outline
     /// <summary>The property of a step that maps each port to the ids of the steps that follow.</summary>
     public const string LeadsTo = "leadsTo";
 
-    private static readonly string[] OfFile = ["name", "description", "outcomes"];
+    private static readonly string[] FileProperties = ["name", "description", "outcomes"];
 
     public static Shape Shape { get; } =
         Shapes.Closed(
@@ -36,17 +36,17 @@ internal static class Outline
             [Procedure] = CopyOf(file["customProperties"][Procedure].Json),
             [Steps] = new JsonArray([.. steps.Select(step => WithExits(step, lines[step["id"].Text ?? ""]))]),
         };
-        foreach (var name in OfFile)
+        foreach (var name in FileProperties)
             outline[name] = CopyOf(file[name].Json);
         return JsonElement.Parse(outline.ToJsonString());
     }
 
     /// <summary>Turns an outline back into a file.</summary>
-    /// <param name="frame">supplies everything that an outline leaves out</param>
-    public static WorkflowDocument ToDocument(JsonObject outline, WorkflowDocument frame)
+    /// <param name="baseDocument">supplies everything that an outline leaves out</param>
+    public static WorkflowDocument ToDocument(JsonObject outline, WorkflowDocument baseDocument)
     {
-        var file = frame.Json.DeepClone().AsObject();
-        foreach (var name in OfFile)
+        var file = baseDocument.Json.DeepClone().AsObject();
+        foreach (var name in FileProperties)
             Set(file, name, outline[name]?.DeepClone());
         Set(ObjectAt(file, "customProperties"), Procedure, outline[Procedure]?.DeepClone());
 

@@ -4,7 +4,7 @@ namespace Procedures.Publishing;
 internal sealed record PartChange(WorkflowPart? Before, WorkflowPart? After, bool IsOrder = false)
 {
     /// <summary>Ends the path of a change of order.</summary>
-    public const string Order = "(order)";
+    public const string OrderSuffix = "(order)";
 
     /// <summary>Settings that only hold text for readers. Any other setting can change what a case does.</summary>
     private static readonly string[] WordingKeys =
@@ -21,7 +21,7 @@ internal sealed record PartChange(WorkflowPart? Before, WorkflowPart? After, boo
     ];
 
     public WorkflowPart Part => (After ?? Before)!;
-    public string Path => IsOrder ? $"{Part.Path}/{Order}" : Part.Path;
+    public string Path => IsOrder ? $"{Part.Path}/{OrderSuffix}" : Part.Path;
 
     public bool IsWording =>
         Part.Upwards.Any(part =>

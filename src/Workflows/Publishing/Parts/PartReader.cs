@@ -21,10 +21,10 @@ internal sealed class PartReader
     }.ToImmutableDictionary();
 
     /// <summary>The engine does not read these properties, but they are compared because a person wrote them.</summary>
-    private static readonly string[] Notes = ["comments", "description"];
-    private static readonly string[] Containers = ["", "en", "metadata", "start", Outline.Procedure];
+    private static readonly string[] NoteProperties = ["comments", "description"];
+    private static readonly string[] ContainerProperties = ["", "en", "metadata", "start", Outline.Procedure];
     private static readonly string[] IdProperties = ["id", "code", "label"];
-    private static readonly Property Exits = new(Outline.LeadsTo, Shapes.MapOf(Shapes.Anything));
+    private static readonly Property ExitsProperty = new(Outline.LeadsTo, Shapes.MapOf(Shapes.Anything));
 
     private readonly Definition workflow;
 
@@ -55,8 +55,8 @@ internal sealed class PartReader
     private WorkflowPart? Read(Source written, Property property, bool isItem)
     {
         var (shape, shapeName, source, kind) = Resolve(property.Shape, written);
-        var usual = property.Input?.DefaultValue ?? defaults.GetValueOrDefault(source.Path);
-        if (IsDefault(source, shape, usual) && !isItem)
+        var defaultValue = property.Input?.DefaultValue ?? defaults.GetValueOrDefault(source.Path);
+        if (IsDefault(source, shape, defaultValue) && !isItem)
             return null;
         var form = FormOf(shape, source);
         var hasShortForm = shape is ObjectShape { HasShortForm: true };
@@ -66,11 +66,11 @@ internal sealed class PartReader
             ShapeName = shapeName,
             Kind = kind,
             Input = property.Input,
-            Default = usual,
+            Default = defaultValue,
             IsWhole = form is PartForm.Value or PartForm.Formula or PartForm.Rows || hasShortForm && !isItem,
             IsContainer =
                 form is PartForm.Map or PartForm.Items or PartForm.Texts
-                || !isItem && Containers.Contains(property.Name),
+                || !isItem && ContainerProperties.Contains(property.Name),
         };
         if (form is PartForm.Value or PartForm.Formula)
             return part;
@@ -94,9 +94,9 @@ internal sealed class PartReader
                 var inner = Resolve(named.Content, source);
                 return inner with { Name = inner.Name ?? named.Name };
             case InputShape input:
-                var problems = source.Problems.Count;
+                var problemCountBefore = source.Problems.Count;
                 var value = source.Input;
-                var isScript = source.Problems.Count > problems;
+                var isScript = source.Problems.Count > problemCountBefore;
                 return isScript ? (Shapes.Anything, null, source, null) : Resolve(input.Value, value);
             case KindShape kinds:
                 var kind = source[kinds.Discriminator].Text;
@@ -116,12 +116,12 @@ internal sealed class PartReader
                 ),
         ]);
 
-    private static bool IsDefault(Source source, Shape shape, string? usual)
+    private static bool IsDefault(Source source, Shape shape, string? defaultValue)
     {
         if (source.IsNothing || source.Json.ValueKind == JsonValueKind.String && source.Text == "")
             return true;
-        if (usual is not null)
-            return source.Json.ToString() == usual;
+        if (defaultValue is not null)
+            return source.Json.ToString() == defaultValue;
         return source.Json.ValueKind switch
         {
             JsonValueKind.False => shape is not OperatorShape,
@@ -177,8 +177,8 @@ internal sealed class PartReader
         var isStep = owner.ShapeName == "step";
         foreach (var (name, value) in source.Properties)
         {
-            var property = isStep && name == Outline.LeadsTo ? Exits : shape.Find(name) ?? new(name, Shapes.Anything);
-            var isTechnical = property.IsUnread && !Notes.Contains(property.Name) || name.StartsWith('$');
+            var property = isStep && name == Outline.LeadsTo ? ExitsProperty : shape.Find(name) ?? new(name, Shapes.Anything);
+            var isTechnical = property.IsUnread && !NoteProperties.Contains(property.Name) || name.StartsWith('$');
             // A step's name is skipped, because the outline has copied it to metadata.displayText if that was empty.
             if (isTechnical || isStep && property.Name == "name")
                 continue;

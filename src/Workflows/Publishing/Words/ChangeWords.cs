@@ -6,62 +6,62 @@ namespace Procedures.Publishing;
 internal sealed class ChangeWords(ChangeContext context, Language language)
 {
     /// <summary>Of two long values, only the differing words and this many characters around them are shown.</summary>
-    private const int Surroundings = 60;
+    private const int ContextLength = 60;
 
     private readonly PartWords words = new(context, language);
 
-    public static Text InBoth(ChangeContext context, Func<ChangeWords, string> say) =>
+    public static Text InBothLanguages(ChangeContext context, Func<ChangeWords, string> say) =>
         new(say(new(context, Language.Vietnamese)), say(new(context, Language.English)));
 
-    public string Sentence(PartChange change)
+    public string DescribeAsSentence(PartChange change)
     {
         var part = change.Part;
         if (part.IsStep && (change.Before is null || change.After is null))
-            return change.After is null ? RemovedStep(part) : AddedStep(part);
-        return part.Step is { } step ? $"{TitleOf(step)}: {Phrase(change)}." : $"{Phrase(change).UpperFirst()}.";
+            return change.After is null ? DescribeRemovedStep(part) : DescribeAddedStep(part);
+        return part.Step is { } step ? $"{TitleOf(step)}: {DescribeAsPhrase(change)}." : $"{DescribeAsPhrase(change).UpperFirst()}.";
     }
 
     /// <summary>Says where a change is, without its values: "Bước 3 “Thẩm định”: hạn".</summary>
-    public string Place(PartChange change)
+    public string DescribeLocation(PartChange change)
     {
         var part = change.Part;
         if (part.IsStep)
             return TitleOf(part);
-        var name = part.Parent?.Key == Outline.LeadsTo ? ExitName(part) : TrailTo(part) + words.NameOf(part);
+        var name = part.Parent?.Key == Outline.LeadsTo ? ExitName(part) : BreadcrumbTo(part) + words.NameOf(part);
         if (change.IsOrder)
             name = language.Say($"thứ tự của {name}", $"order of {name}");
         return part.Step is { } step ? $"{TitleOf(step)}: {name}" : name.UpperFirst();
     }
 
     /// <summary>Says what happened inside a step or the procedure, without naming the step.</summary>
-    public string Phrase(PartChange change)
+    public string DescribeAsPhrase(PartChange change)
     {
         var (before, after, isOrder) = change;
         var part = change.Part;
         if (part.IsStep)
-            return NewType(before!, after!);
+            return DescribeTypeChange(before!, after!);
         if (part.Parent?.Key == Outline.LeadsTo)
-            return NewExit(before, after);
+            return DescribeExitChange(before, after);
         var name = words.NameOf(part);
         var phrase = (before, after) switch
         {
-            _ when isOrder => Replaced(language.Say($"thứ tự của {name}", $"order of {name}"), before, after),
-            _ when part.Parent?.Form == PartForm.Items && (before is null || after is null) => NewItem(before, after),
-            _ when part.Form == PartForm.Texts && NewTexts(before, after) is { } texts => $"{name}: {texts}",
-            _ when part.Key == PartReader.ReminderPlan && NewReminders(before, after) is { } reminders => reminders,
-            ({ }, { }) when part.Key == PartReader.Duration && NewDuration(before, after) is { } duration => duration,
-            (null, { Key: "deadline" }) when after[PartReader.Duration] is { } length => NewDeadline(after, length),
+            _ when isOrder => DescribeReplacement(language.Say($"thứ tự của {name}", $"order of {name}"), before, after),
+            _ when part.Parent?.Form == PartForm.Items && (before is null || after is null) => DescribeItemChange(before, after),
+            _ when part.Form == PartForm.Texts && DescribeTextListChange(before, after) is { } texts => $"{name}: {texts}",
+            _ when part.Key == PartReader.ReminderPlan && DescribeReminderChanges(before, after) is { } reminders => reminders,
+            ({ }, { }) when part.Key == PartReader.Duration && DescribeDurationChange(before, after) is { } duration => duration,
+            (null, { Key: "deadline" }) when after[PartReader.Duration] is { } length => DescribeNewDeadline(after, length),
             ({ Key: "deadline" }, null) when before[PartReader.Duration] is { } length => language.Say(
                 $"không còn hạn (trước là {words.ValueOf(length)})",
                 $"no longer has a deadline (it was {words.ValueOf(length)})"
             ),
-            _ => Replaced(name, before, after),
+            _ => DescribeReplacement(name, before, after),
         };
-        return TrailTo(part) + phrase;
+        return BreadcrumbTo(part) + phrase;
     }
 
     /// <summary>Describes the versions of one part, so that each differs from the other.</summary>
-    public (string First, string Second) Values(WorkflowPart? first, WorkflowPart? second)
+    public (string First, string Second) DescribeValues(WorkflowPart? first, WorkflowPart? second)
     {
         var values = (First: ValueOf(words, first, second), Second: ValueOf(words, second, first));
         if (values.First == values.Second)
@@ -74,7 +74,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         }
         if (values.First == values.Second)
             values = (AsWritten(first), AsWritten(second));
-        return Shortened(values.First, values.Second);
+        return ShortenAroundDifference(values.First, values.Second);
     }
 
     public string StepNames(Definition workflow, IEnumerable<string> steps) => words.StepNames(workflow, steps);
@@ -87,7 +87,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         {
             JsonValueKind.True when other.Form == PartForm.Value => language.Say("không", "no"),
             JsonValueKind.False when other.Form == PartForm.Value => language.Say("có", "yes"),
-            _ when other?.Default is { } usual => partWords.TextOf(other, usual),
+            _ when other?.Default is { } defaultValue => partWords.TextOf(other, defaultValue),
             _ => language.Say("không có", "none"),
         };
     }
@@ -103,7 +103,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
             _ => part.Text ?? Outline.CopyOf(part.Value)?.ToJsonString() ?? "–",
         };
 
-    private static (string, string) Shortened(string first, string second)
+    private static (string, string) ShortenAroundDifference(string first, string second)
     {
         var commonStart = first.AsSpan().CommonPrefixLength(second);
         var commonEnd = 0;
@@ -116,15 +116,15 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
 
         string Cut(string text)
         {
-            var start = commonStart < 2 * Surroundings ? 0 : text.LastIndexOf(' ', commonStart - Surroundings) + 1;
-            var end = commonEnd < 2 * Surroundings ? -1 : text.IndexOf(' ', text.Length - commonEnd + Surroundings);
+            var start = commonStart < 2 * ContextLength ? 0 : text.LastIndexOf(' ', commonStart - ContextLength) + 1;
+            var end = commonEnd < 2 * ContextLength ? -1 : text.IndexOf(' ', text.Length - commonEnd + ContextLength);
             return (start > 0 ? "… " : "") + (end < 0 ? text[start..] : text[start..end] + " …");
         }
     }
 
-    private string Replaced(string name, WorkflowPart? before, WorkflowPart? after)
+    private string DescribeReplacement(string name, WorkflowPart? before, WorkflowPart? after)
     {
-        var (old, current) = Values(before, after);
+        var (old, current) = DescribeValues(before, after);
         // a named value is an entry of a map
         if ((after ?? before)!.Parent?.Form == PartForm.Map && (before is null || after is null))
             return after is null
@@ -139,7 +139,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         return language.Say($"{name}: {current} thay vì {old}", $"{name}: {current} instead of {old}");
     }
 
-    private string NewItem(WorkflowPart? before, WorkflowPart? after)
+    private string DescribeItemChange(WorkflowPart? before, WorkflowPart? after)
     {
         if (after is null)
             return language.Say($"bỏ {words.NameOf(before!)}", $"removed the {words.NameOf(before!)}");
@@ -148,7 +148,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
     }
 
     /// <returns>null if only the order has changed</returns>
-    private string? NewTexts(WorkflowPart? before, WorkflowPart? after)
+    private string? DescribeTextListChange(WorkflowPart? before, WorkflowPart? after)
     {
         var added = Missing(after, before);
         var removed = Missing(before, after);
@@ -166,13 +166,13 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
             );
     }
 
-    private string? NewReminders(WorkflowPart? before, WorkflowPart? after)
+    private string? DescribeReminderChanges(WorkflowPart? before, WorkflowPart? after)
     {
-        var changes = words.Reminders((after ?? before)!).Changes(words.RemindersOf(before), words.RemindersOf(after));
+        var changes = words.ReminderWordsFor((after ?? before)!).DescribeChanges(words.RemindersOf(before), words.RemindersOf(after));
         return string.Join("; ", changes.Select(change => change.In(language))) is { Length: > 0 } rows ? rows : null;
     }
 
-    private string? NewDuration(WorkflowPart before, WorkflowPart after)
+    private string? DescribeDurationChange(WorkflowPart before, WorkflowPart after)
     {
         if (words.DurationOf(before) is not { } old || words.DurationOf(after) is not { } current)
             return null;
@@ -187,7 +187,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         return language.Say($"hạn {length} thay vì {old.Vi}", $"due in {length} instead of {old.En}");
     }
 
-    private string NewDeadline(WorkflowPart deadline, WorkflowPart length)
+    private string DescribeNewDeadline(WorkflowPart deadline, WorkflowPart length)
     {
         var value = words.ValueOf(length);
         return words.WithDetails(
@@ -197,10 +197,10 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         );
     }
 
-    private string NewExit(WorkflowPart? before, WorkflowPart? after)
+    private string DescribeExitChange(WorkflowPart? before, WorkflowPart? after)
     {
         var port = words.LabelOf((after ?? before)!);
-        var (old, current) = Values(before, after);
+        var (old, current) = DescribeValues(before, after);
         if (after is null)
             return language.Say($"{port} không còn nối tới {old}", $"{port} no longer leads to {old}");
         return before is null
@@ -214,23 +214,23 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
     private string ExitName(WorkflowPart exit) =>
         language.Say($"bước tiếp theo sau {words.LabelOf(exit)}", $"next step after {words.LabelOf(exit)}");
 
-    private string NewType(WorkflowPart before, WorkflowPart after)
+    private string DescribeTypeChange(WorkflowPart before, WorkflowPart after)
     {
-        var (old, current) = Values(before["type"], after["type"]);
+        var (old, current) = DescribeValues(before["type"], after["type"]);
         var type = language.Say($"nay là bước {current} thay vì {old}", $"changed type from {old} to {current}");
         return words.WithDetails(type, after, "type");
     }
 
-    private string AddedStep(WorkflowPart step)
+    private string DescribeAddedStep(WorkflowPart step)
     {
-        var details = words.Summary(step);
+        var details = words.Summarize(step);
         return language.Say(
             $"Thêm {TitleOf(step).LowerFirst()} ({details}).",
             $"{TitleOf(step)} was added ({details})."
         );
     }
 
-    private string RemovedStep(WorkflowPart step) =>
+    private string DescribeRemovedStep(WorkflowPart step) =>
         language.Say($"Bỏ bước {words.LabelOf(step)}.", $"The step {words.LabelOf(step)} was removed.");
 
     private string TitleOf(WorkflowPart step)
@@ -246,7 +246,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
     }
 
     /// <summary>Names the parts between the step, or the procedure, and this part: "mục “Người thân” › ".</summary>
-    private string TrailTo(WorkflowPart part)
+    private string BreadcrumbTo(WorkflowPart part)
     {
         var between = part.Upwards.Skip(1).TakeWhile(above => above.Parent is not null && !above.IsStep).Reverse();
         return string.Concat(between.Where(IsNamed).Select(above => $"{words.NameOf(above)} › "));

@@ -76,50 +76,50 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
     public string Describe(JsonElement formula)
     {
         if (formula.ValueKind == JsonValueKind.String)
-            return Reference(formula.GetString()!);
+            return DescribeReference(formula.GetString()!);
         if (formula.ValueKind == JsonValueKind.Array)
             return string.Join(", ", formula.EnumerateArray().Select(Describe));
         if (formula.ValueKind != JsonValueKind.Object)
-            return Literal(formula);
+            return DescribeLiteral(formula);
         if (formula.TryGetProperty("all", out var all))
-            return Joined(all, language.Say(" và ", " and "));
+            return JoinConditions(all, language.Say(" và ", " and "));
         if (formula.TryGetProperty("any", out var any))
-            return Joined(any, language.Say(" hoặc ", " or "));
+            return JoinConditions(any, language.Say(" hoặc ", " or "));
         if (formula.TryGetProperty("first", out var alternatives))
-            return string.Join("; ", ItemsOf(alternatives).Select(Alternative));
+            return string.Join("; ", ItemsOf(alternatives).Select(DescribeAlternative));
         if (formula.TryGetProperty("field", out var field))
-            return Comparison(field, formula);
-        return formula.TryGetProperty("value", out var value) ? Literal(value) : Computation(formula);
+            return DescribeComparison(field, formula);
+        return formula.TryGetProperty("value", out var value) ? DescribeLiteral(value) : DescribeComputation(formula);
     }
 
     /// <summary>Names the field, named value or rule at this path.</summary>
-    public string Reference(string path) => $"“{paths.NameOf(path)?.In(language) ?? path}”";
+    public string DescribeReference(string path) => $"“{paths.NameOf(path)?.In(language) ?? path}”";
 
     /// <param name="path">the field whose options name the value</param>
-    public string Literal(JsonElement value, string path = "") =>
+    public string DescribeLiteral(JsonElement value, string path = "") =>
         value.ValueKind switch
         {
             JsonValueKind.True => language.Say("có", "yes"),
             JsonValueKind.False => language.Say("không", "no"),
-            JsonValueKind.Number when value.TryGetDecimal(out var number) => Number(number),
+            JsonValueKind.Number when value.TryGetDecimal(out var number) => FormatNumber(number),
             JsonValueKind.String => $"“{paths.OptionOf(path, value.GetString()!).In(language)}”",
-            JsonValueKind.Array => string.Join(", ", value.EnumerateArray().Select(item => Literal(item, path))),
-            JsonValueKind.Object => $"({Properties(value, inner => Literal(inner))})",
+            JsonValueKind.Array => string.Join(", ", value.EnumerateArray().Select(item => DescribeLiteral(item, path))),
+            JsonValueKind.Object => $"({DescribeProperties(value, inner => DescribeLiteral(inner))})",
             _ => value.ToString(),
         };
 
-    private string Number(decimal number) =>
+    private string FormatNumber(decimal number) =>
         Math.Abs(number) < GroupedFrom ? number.ToString(language.NumberFormat()) : language.Number(number);
 
-    private string Joined(JsonElement conditions, string joint)
+    private string JoinConditions(JsonElement conditions, string separator)
     {
         var parts = ItemsOf(conditions).Select(part => IsGroup(part) ? $"({Describe(part)})" : Describe(part));
-        return string.Join(joint, parts);
+        return string.Join(separator, parts);
 
         static bool IsGroup(JsonElement part) => Has(part, "all") || Has(part, "any");
     }
 
-    private string Alternative(JsonElement alternative)
+    private string DescribeAlternative(JsonElement alternative)
     {
         var value = Has(alternative, "is") ? Describe(alternative.GetProperty("is")) : "…";
         if (!Has(alternative, "when"))
@@ -128,7 +128,7 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
         return language.Say($"nếu {condition} thì {value}", $"if {condition} then {value}");
     }
 
-    private string Comparison(JsonElement field, JsonElement row)
+    private string DescribeComparison(JsonElement field, JsonElement row)
     {
         if (!row.TryGetProperty("op", out var op) || !Comparisons.TryGetValue(op.ToString(), out var pattern))
             return Describe(field);
@@ -136,14 +136,14 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
             return Fill(pattern, [Describe(field)]);
         var isComputed = value.ValueKind == JsonValueKind.Object;
         var compared = field.ValueKind == JsonValueKind.String ? field.GetString()! : "";
-        return Fill(pattern, [Describe(field), isComputed ? Describe(value) : Literal(value, compared)]);
+        return Fill(pattern, [Describe(field), isComputed ? Describe(value) : DescribeLiteral(value, compared)]);
     }
 
-    private string Computation(JsonElement formula)
+    private string DescribeComputation(JsonElement formula)
     {
         var properties = formula.EnumerateObject().ToArray();
         if (!properties.Any(property => Operators.ContainsKey(property.Name)))
-            return Properties(formula, Describe);
+            return DescribeProperties(formula, Describe);
         var leading = properties.First(property => Operators.ContainsKey(property.Name));
         var words = Fill(Operators[leading.Name], [.. ItemsOf(leading.Value).Select(Describe)]);
         var inRows = new FormulaWords(place, context, language, paths.FieldAt(leading.Value.ToString()) ?? rows);
@@ -158,8 +158,8 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
         return options.Length == 0 ? words : $"{words} ({string.Join("; ", options)})";
     }
 
-    private string Properties(JsonElement owner, Func<JsonElement, string> describe) =>
-        string.Join(", ", owner.EnumerateObject().Select(pair => $"{Reference(pair.Name)}: {describe(pair.Value)}"));
+    private string DescribeProperties(JsonElement owner, Func<JsonElement, string> describe) =>
+        string.Join(", ", owner.EnumerateObject().Select(pair => $"{DescribeReference(pair.Name)}: {describe(pair.Value)}"));
 
     private string Fill(Text pattern, string[] operands)
     {

@@ -11,7 +11,7 @@ namespace Procedures.Publishing;
 internal sealed class PartWords(ChangeContext context, Language language)
 {
     /// <summary>These hold what a person typed. Any other text is the id of something.</summary>
-    private static readonly string[] FreeTexts =
+    private static readonly string[] FreeTextSettings =
     [
         "vi",
         "en",
@@ -39,7 +39,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
     ];
 
     /// <summary>A summary leaves these out, because the item's name says enough.</summary>
-    private static readonly string[] Naming =
+    private static readonly string[] NamingSettings =
     [
         "id",
         "label",
@@ -89,16 +89,16 @@ internal sealed class PartWords(ChangeContext context, Language language)
         part switch
         {
             { Parent.Key: Outline.LeadsTo, Form: PartForm.Value } => StepNames(part.Workflow, Exits.TargetsOf(part)),
-            { Form: PartForm.Formula } => Formulas(part).Describe(part.Value),
+            { Form: PartForm.Formula } => FormulaWordsFor(part).Describe(part.Value),
             { Form: PartForm.Value, Text: { } text } => TextOf(part, text),
-            { Form: PartForm.Value } => Formulas(part).Literal(part.Value),
-            { Form: PartForm.Items } => Joined(part, ", ", LabelOf),
-            { Form: PartForm.Texts } => Joined(part, ", ", ValueOf),
-            { ShapeName: "assignees" } => Joined(part, language.Say(" hoặc ", " or "), ValueOf),
-            { Form: PartForm.Rows } => Joined(part, "; ", ValueOf),
-            { Form: PartForm.Map } => Joined(part, "; ", entry => $"{LabelOf(entry)}: {ValueOf(entry)}"),
+            { Form: PartForm.Value } => FormulaWordsFor(part).DescribeLiteral(part.Value),
+            { Form: PartForm.Items } => JoinChildren(part, ", ", LabelOf),
+            { Form: PartForm.Texts } => JoinChildren(part, ", ", ValueOf),
+            { ShapeName: "assignees" } => JoinChildren(part, language.Say(" hoặc ", " or "), ValueOf),
+            { Form: PartForm.Rows } => JoinChildren(part, "; ", ValueOf),
+            { Form: PartForm.Map } => JoinChildren(part, "; ", entry => $"{LabelOf(entry)}: {ValueOf(entry)}"),
             { ShapeName: "words" } => $"“{WithFieldNames(part, WordsOf(part))}”",
-            { ShapeName: "assignee" } => Assignee(part),
+            { ShapeName: "assignee" } => DescribeAssignee(part),
             { ShapeName: "effect" } => WithDetails(
                 EffectNames.DescribeKind(part.Kind ?? "").In(language),
                 part,
@@ -107,35 +107,35 @@ internal sealed class PartWords(ChangeContext context, Language language)
             { Key: PartReader.Duration } when DurationOf(part) is { } duration => Describe(duration),
             { Key: PartReader.ReminderPlan } when RemindersOf(part) is [_, ..] rows => string.Join(
                 "; ",
-                rows.Select(row => Reminders(part).Row(row).In(language))
+                rows.Select(row => ReminderWordsFor(part).DescribeRow(row).In(language))
             ),
             // a paper with its own text no longer prints its template
-            { Key: PartReader.PaperText, Children.Count: > 1 } => Summary(part, "template"),
+            { Key: PartReader.PaperText, Children.Count: > 1 } => Summarize(part, "template"),
             { IsWhole: true, Children.Count: 1, Key: not PartReader.PaperText } => ValueOf(
                 part.Children.GetAt(0).Value
             ),
-            _ => Summary(part),
+            _ => Summarize(part),
         };
 
     /// <summary>Lists the settings of an object: "kiểu: số; bắt buộc".</summary>
-    public string Summary(WorkflowPart part, params string[] except)
+    public string Summarize(WorkflowPart part, params string[] except)
     {
         var settings = part.Children.Values.Where(child => !except.Contains(child.Key));
         var isItem = part.Parent?.Form == PartForm.Items;
-        return string.Join("; ", settings.Where(child => !isItem || !IsNaming(child)).Select(Setting));
+        return string.Join("; ", settings.Where(child => !isItem || !IsNaming(child)).Select(DescribeSetting));
 
-        bool IsNaming(WorkflowPart child) => Naming.Contains(child.Key) || child.Text == part.Key;
+        bool IsNaming(WorkflowPart child) => NamingSettings.Contains(child.Key) || child.Text == part.Key;
     }
 
     public string WithDetails(string name, WorkflowPart part, params string[] except) =>
-        Summary(part, except) is { Length: > 0 } details ? $"{name} ({details})" : name;
+        Summarize(part, except) is { Length: > 0 } details ? $"{name} ({details})" : name;
 
     /// <summary>Returns the length of a deadline; null if it has a fixed date or several lengths.</summary>
     public Duration? DurationOf(WorkflowPart group)
     {
         if (group.Children.Count > 1)
             return null;
-        if (context.Rule(group["rule"]?.Text)?.Content is DurationRule rule)
+        if (context.FindRule(group["rule"]?.Text)?.Content is DurationRule rule)
             return rule.Duration;
         var step = group.Workflow.Nodes.GetValueOrDefault(group.Step?.Key ?? "") as HumanStep;
         return group["lasts"] is not null && step?.Deadline?.Lasts is [{ When: null } only] ? only.Length : null;
@@ -153,7 +153,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
         return plan?.Find(context.Rules, context.On, context.Province)?.Rungs ?? [];
     }
 
-    public ReminderWords Reminders(WorkflowPart part) => new(context.Roles, part.Workflow);
+    public ReminderWords ReminderWordsFor(WorkflowPart part) => new(context.Roles, part.Workflow);
 
     public string StepNames(Definition workflow, IEnumerable<string> steps) =>
         string.Join(
@@ -161,25 +161,25 @@ internal sealed class PartWords(ChangeContext context, Language language)
             steps.Select(step => $"“{workflow.Nodes.GetValueOrDefault(step)?.Label.In(language) ?? step}”")
         );
 
-    private string Setting(WorkflowPart setting) =>
+    private string DescribeSetting(WorkflowPart setting) =>
         setting switch
         {
             { Value.ValueKind: JsonValueKind.True, Form: PartForm.Value } => NameOf(setting),
-            { Key: Outline.LeadsTo } => Joined(setting, "; ", exit =>
+            { Key: Outline.LeadsTo } => JoinChildren(setting, "; ", exit =>
                 language.Say($"{LabelOf(exit)} dẫn tới {ValueOf(exit)}", $"{LabelOf(exit)} leads to {ValueOf(exit)}")
             ),
-            { Key: "deadline" } when setting[PartReader.Duration] is { } duration => Setting(duration),
+            { Key: "deadline" } when setting[PartReader.Duration] is { } duration => DescribeSetting(duration),
             { Form: PartForm.Object, IsWhole: false } => WithDetails(NameOf(setting), setting),
             _ => $"{NameOf(setting)}: {ValueOf(setting)}",
         };
 
-    private string Assignee(WorkflowPart who)
+    private string DescribeAssignee(WorkflowPart who)
     {
         if (who["role"]?.Text is not { } role)
-            return Summary(who);
+            return Summarize(who);
         var place = who["of"] is { } of ? ValueOf(of) : PlaceName(Places.Cell);
         var post = $"{context.Roles.LabelOf(role).In(language)} ({place})";
-        return Summary(who, "role", "of") is { Length: > 0 } details ? $"{post}, {details}" : post;
+        return Summarize(who, "role", "of") is { Length: > 0 } details ? $"{post}, {details}" : post;
     }
 
     public string TextOf(WorkflowPart part, string text)
@@ -187,13 +187,13 @@ internal sealed class PartWords(ChangeContext context, Language language)
         var setting = part.Parent is { Form: PartForm.Texts } list ? list : part;
         if (setting.Key == "html")
             return $"“{string.Join(' ', new ReadableText(PaperOf(part)).ParagraphsOf(text))}”";
-        if (FreeTexts.Contains(setting.Key) || setting is { Key: "to", Parent.Key: "wording" })
+        if (FreeTextSettings.Contains(setting.Key) || setting is { Key: "to", Parent.Key: "wording" })
             return $"“{WithFieldNames(part, text)}”";
         if (setting.ShapeName == "place" && PlaceName(text) is { } place)
             return place;
         if (setting.Key is "is" or "then" or "class")
             return text;
-        return NameOfValue(setting, text) is { } name ? $"“{name.In(language)}”" : Formulas(part).Reference(text);
+        return NameOfValue(setting, text) is { } name ? $"“{name.In(language)}”" : FormulaWordsFor(part).DescribeReference(text);
     }
 
     private string WordsOf(WorkflowPart part) => new Text(part["vi"]?.Text ?? "", part["en"]?.Text).In(language);
@@ -224,8 +224,8 @@ internal sealed class PartWords(ChangeContext context, Language language)
     private Text? NameOfValue(WorkflowPart setting, string id)
     {
         var workflow = setting.Workflow;
-        var ownStep = workflow.Nodes.GetValueOrDefault(setting.Step?.Key ?? "") as HumanStep;
-        var steps = ownStep is null ? workflow.HumanSteps : [ownStep];
+        var enclosingStep = workflow.Nodes.GetValueOrDefault(setting.Step?.Key ?? "") as HumanStep;
+        var steps = enclosingStep is null ? workflow.HumanSteps : [enclosingStep];
         var name = setting.Key switch
         {
             "type" when setting.Parent!.IsStep => StepKinds.Find(id)?.Name,
@@ -273,8 +273,8 @@ internal sealed class PartWords(ChangeContext context, Language language)
             _ => null,
         };
 
-    private FormulaWords Formulas(WorkflowPart part) => new(part, context, language);
+    private FormulaWords FormulaWordsFor(WorkflowPart part) => new(part, context, language);
 
-    private static string Joined(WorkflowPart part, string joint, Func<WorkflowPart, string> describe) =>
-        string.Join(joint, part.Children.Values.Select(describe));
+    private static string JoinChildren(WorkflowPart part, string separator, Func<WorkflowPart, string> describe) =>
+        string.Join(separator, part.Children.Values.Select(describe));
 }

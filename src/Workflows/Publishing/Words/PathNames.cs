@@ -9,7 +9,7 @@ namespace Procedures.Publishing;
 internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field? rows)
 {
     /// <summary>What every step or interrupt records beside its fields.</summary>
-    private static readonly Dictionary<string, Text> Recorded = new()
+    private static readonly Dictionary<string, Text> RecordedValueNames = new()
     {
         ["outcome"] = new("Kết quả", "Outcome"),
         ["eventDate"] = new("Ngày thực hiện", "Event date"),
@@ -20,7 +20,7 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
     };
 
     /// <summary>Paths whose second segment is a step.</summary>
-    private static readonly Dictionary<string, Text> AboutStep = new()
+    private static readonly Dictionary<string, Text> StepPathNames = new()
     {
         ["visits"] = new("Số lần thực hiện", "Times completed"),
         ["opened"] = new("Ngày giao việc", "Assigned on"),
@@ -41,23 +41,23 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
         if (FieldAt(path) is { } field)
         {
             var label = LabelOfField(field, names);
-            return names.Length > 1 && names[0] != Owner ? Within(names[0], label) : label;
+            return names.Length > 1 && names[0] != Owner ? PrefixWithStep(names[0], label) : label;
         }
         if (SystemPaths.Find(path, context.Roles) is { } known)
             return known.Label;
         return names switch
         {
             ["terms", var term] => Workflow.TermNames.GetValueOrDefault(term) ?? new(term),
-            [var head, var step, ..] when AboutStep.TryGetValue(head, out var name) && LabelOf(step) is not null =>
-                Within(step, name),
-            [var step, var value] when LabelOf(step) is not null => Within(
+            [var head, var step, ..] when StepPathNames.TryGetValue(head, out var name) && LabelOf(step) is not null =>
+                PrefixWithStep(step, name),
+            [var step, var value] when LabelOf(step) is not null => PrefixWithStep(
                 step,
-                Recorded.GetValueOrDefault(value) ?? ResultOf(step, value) ?? new(value)
+                RecordedValueNames.GetValueOrDefault(value) ?? ResultOf(step, value) ?? new(value)
             ),
             _ when context.NameOfRule(path) is { } rule => rule,
             [var step, _, ..] when LabelOf(step) is not null => ResultOf(step, string.Join('.', names[1..]))
                 is { } result
-                ? Within(step, result)
+                ? PrefixWithStep(step, result)
                 : NamedField.LabelOf(Workflow, path),
             _ => null,
         };
@@ -92,9 +92,9 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
     {
         var names = path.Replace("[]", "", StringComparison.Ordinal).Split('.');
         if (names.Length > 1 && FieldsOf(names[0]) is { IsEmpty: false } fields)
-            return NamedField.Inside(fields, names.AsSpan(1));
-        var own = FieldsOf(Owner);
-        return NamedField.Inside([.. rows?.Fields ?? [], .. own, .. own.SelectMany(field => field.Fields)], names);
+            return NamedField.FindIn(fields, names.AsSpan(1));
+        var ownerFields = FieldsOf(Owner);
+        return NamedField.FindIn([.. rows?.Fields ?? [], .. ownerFields, .. ownerFields.SelectMany(field => field.Fields)], names);
     }
 
     /// <summary>The name of a step, an interrupt or a span.</summary>
@@ -102,7 +102,7 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
         NamedField.StepLabel(Workflow, id) ?? Workflow.Spans.FirstOrDefault(span => span.Id == id)?.Name;
 
     /// <summary>Many steps have a field such as "Ngày họp", so it is named with its step.</summary>
-    private Text Within(string step, Text name) =>
+    private Text PrefixWithStep(string step, Text name) =>
         LabelOf(step) is { } label ? new($"{label.Vi} › {name.Vi}", $"{label.En} › {name.En}") : name;
 
     private HumanStep? StepOf(string id) => Workflow.Nodes.GetValueOrDefault(id) as HumanStep;

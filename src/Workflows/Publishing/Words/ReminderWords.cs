@@ -10,14 +10,14 @@ namespace Procedures.Publishing;
 public sealed class ReminderWords(Roles roles, Definition? definition = null)
 {
     /// <summary>Names everybody whom a row reminds.</summary>
-    public Text Recipients(ScheduledReminder row)
+    public Text DescribeRecipients(ScheduledReminder row)
     {
-        var names = row.To.Select(Recipient).ToArray();
+        var names = row.To.Select(DescribeRecipient).ToArray();
         return new(string.Join(", ", names.Select(name => name.Vi)), string.Join(", ", names.Select(name => name.En)));
     }
 
     /// <summary>One phrase for each row that is new or gone.</summary>
-    internal IEnumerable<Text> Changes(
+    internal IEnumerable<Text> DescribeChanges(
         ImmutableArray<ScheduledReminder> before,
         ImmutableArray<ScheduledReminder> after
     )
@@ -25,27 +25,27 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
         var removed = before.Where(row => !after.Any(row.IsSameAs)).ToList();
         foreach (var row in after.Where(row => !before.Any(row.IsSameAs)))
         {
-            var newText = Row(row);
-            if (removed.Find(old => When(old) == When(row)) is not { } replaced)
+            var newText = DescribeRow(row);
+            if (removed.Find(old => DescribeTiming(old) == DescribeTiming(row)) is not { } replaced)
             {
                 yield return new($"thêm lần nhắc {newText.Vi}", $"new reminder {newText.En}");
                 continue;
             }
             removed.Remove(replaced);
-            var oldText = Row(replaced);
+            var oldText = DescribeRow(replaced);
             yield return new(
                 $"nay nhắc {newText.Vi} (trước đây: {oldText.Vi})",
                 $"reminder changed to {newText.En} (previously {oldText.En})"
             );
         }
-        foreach (var oldText in removed.Select(Row))
+        foreach (var oldText in removed.Select(DescribeRow))
             yield return new($"bỏ lần nhắc {oldText.Vi}", $"removed reminder {oldText.En}");
     }
 
-    internal Text Row(ScheduledReminder row)
+    internal Text DescribeRow(ScheduledReminder row)
     {
-        var when = When(row);
-        var to = Recipients(row);
+        var when = DescribeTiming(row);
+        var to = DescribeRecipients(row);
         var plain = new Text($"{when.Vi} → {to.Vi}", $"{when.En} → {to.En}");
         if (row.Note is null)
             return plain;
@@ -53,7 +53,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
         return new($"{plain.Vi}, kèm lời nhắc “{note.Vi}”", $"{plain.En}, with the message “{note.En}”");
     }
 
-    private static Text When(ScheduledReminder row)
+    private static Text DescribeTiming(ScheduledReminder row)
     {
         var distance = new Duration(row.Offset, row.Unit);
         return row switch
@@ -65,16 +65,16 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
         };
     }
 
-    private Text Recipient(string to) =>
+    private Text DescribeRecipient(string to) =>
         to.Split('@') switch
         {
             [ScheduledReminder.Handler] => new("người xử lý", "the assignee"),
             [ScheduledReminder.Head] => new("người đứng đầu đơn vị xử lý", "the head of the unit"),
-            [var role, var place] => Post(role, place),
+            [var role, var place] => DescribePost(role, place),
             _ => roles.Find(to)?.Name ?? FieldName(to) ?? new("người trong hồ sơ", "a person from the case"),
         };
 
-    private Text Post(string role, string place)
+    private Text DescribePost(string role, string place)
     {
         var level = Places.All.FirstOrDefault(known => known.Id == place).Name ?? FieldName(place) ?? new(place);
         return new($"{roles.NameOf(role)} ({level.Vi})", $"{roles.LabelOf(role).En} ({level.En})");

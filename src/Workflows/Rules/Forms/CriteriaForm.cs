@@ -43,7 +43,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         Options = ScoringMethods(current),
                     },
                     .. ScaleFields(current),
-                    RowIdentity.Field(
+                    RowIdentity.CreateField(
                         (current?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
                         "Là tiêu chí nào trước đây",
                         "Replaces"
@@ -96,7 +96,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         CriterionKind.Computed => Computed,
                     },
                     ["worth"] = criterion.Worth.IsEmpty ? null : string.Join("; ", criterion.Worth.Select(Print)),
-                    [RowIdentity.Was] = criterion.Id,
+                    [RowIdentity.PreviousIdField] = criterion.Id,
                 }),
             ]),
         };
@@ -104,16 +104,16 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     protected override CriteriaRule Read(RuleFormValues typed, CriteriaRule? current)
     {
         var rows = typed.Rows("criteria");
-        var ids = RowIdentity.Ids(rows);
-        var groups = Groups(rows, current);
+        var ids = RowIdentity.AssignIds(rows);
+        var groups = BuildGroups(rows, current);
         return new(
             [
                 .. rows.Select(
-                    (row, at) =>
+                    (row, index) =>
                         ReadCriterion(
                             row,
-                            ids[at],
-                            current?.Criteria.FirstOrDefault(criterion => criterion.Id == ids[at]),
+                            ids[index],
+                            current?.Criteria.FirstOrDefault(criterion => criterion.Id == ids[index]),
                             groups
                         )
                 ),
@@ -148,7 +148,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         return new(
             id,
             vi,
-            RowIdentity.English(vi, before?.Vi, before?.En),
+            RowIdentity.EnglishNameOf(vi, before?.Vi, before?.En),
             row.Number("max"),
             row.Number("step"),
             group,
@@ -162,31 +162,31 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     /// <summary>
     /// Builds the groups from the typed names. If a group's name is gone and its criteria have a new name, the group was renamed.
     /// </summary>
-    private static List<CriteriaGroup> Groups(ImmutableArray<RuleFormValues> rows, CriteriaRule? current)
+    private static List<CriteriaGroup> BuildGroups(ImmutableArray<RuleFormValues> rows, CriteriaRule? current)
     {
         CriteriaGroup[] before = [.. current?.InOrder ?? []];
         var names = rows.Select(row => row.TextOf("group")).OfType<string>().Distinct().ToArray();
         var groups = new List<CriteriaGroup>();
         foreach (var name in names)
         {
-            var same = before.FirstOrDefault(group => group.Vi == name)
+            var existing = before.FirstOrDefault(group => group.Vi == name)
                 ?? before.FirstOrDefault(group =>
                     !names.Contains(group.Vi)
                     && groups.All(added => added.Id != group.Id)
                     && rows.Any(row =>
                         row.TextOf("group") == name
                         && current!.Criteria.Any(criterion =>
-                            criterion.Id == row.TextOf(RowIdentity.Was) && criterion.Group == group.Id
+                            criterion.Id == row.TextOf(RowIdentity.PreviousIdField) && criterion.Group == group.Id
                         )
                     )
                 );
             groups.Add(
-                same is null
+                existing is null
                     ? new(Slug.Create(name, before.Concat(groups).Select(group => group.Id)), name, name)
-                    : same with
+                    : existing with
                     {
                         Vi = name,
-                        En = RowIdentity.English(name, same.Vi, same.En),
+                        En = RowIdentity.EnglishNameOf(name, existing.Vi, existing.En),
                     }
             );
         }

@@ -30,7 +30,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     new("blocks", FieldType.MultiChoice, new("Không được xếp", "Excluded grades"))
                     {
                         Required = true,
-                        Options = Grades(current, context),
+                        Options = GradeOptions(current, context),
                     },
                     new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Condition"))
                     {
@@ -47,7 +47,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                             "Only if the condition contains a number, e.g. 0.3 for 30%."
                         ),
                     },
-                    RowIdentity.Field(
+                    RowIdentity.CreateField(
                         (current?.Gates ?? []).Select(gate => (gate.Id, gate.Words)),
                         "Là điều kiện nào trước đây",
                         "Replaces"
@@ -64,11 +64,11 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         return rules.SelectMany(rule => rule.Gates).DistinctBy(gate => gate.Id);
     }
 
-    private static ImmutableArray<FieldOption> Grades(GatesRule? current, RuleFormContext context)
+    private static ImmutableArray<FieldOption> GradeOptions(GatesRule? current, RuleFormContext context)
     {
         var blocked = (current?.Gates ?? []).SelectMany(gate => gate.Blocks).Distinct().ToArray();
         // the grades or bands that include all blocked grades
-        var scale = context
+        var matchingScales = context
             .Rules.All.Where(value => value.CoversDay(context.Today))
             .Select(value =>
                 value.Content switch
@@ -80,8 +80,8 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             )
             .Where(options => options.Length > 0 && blocked.All(id => options.Any(option => option.Id == id)));
         return current is null
-            ? [.. scale.SelectMany(options => options).DistinctBy(option => option.Id)]
-            : [.. scale.FirstOrDefault() ?? [.. blocked.Select(id => new FieldOption(id, new(id)))]];
+            ? [.. matchingScales.SelectMany(options => options).DistinctBy(option => option.Id)]
+            : [.. matchingScales.FirstOrDefault() ?? [.. blocked.Select(id => new FieldOption(id, new(id)))]];
     }
 
     protected override JsonObject Fill(GatesRule current) =>
@@ -96,7 +96,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     ["limit"] = NumericComparisons(gate.Unless.ToJson()) is [var only]
                         ? only["value"]!.DeepClone()
                         : null,
-                    [RowIdentity.Was] = gate.Id,
+                    [RowIdentity.PreviousIdField] = gate.Id,
                 }),
             ]),
         };
@@ -104,21 +104,21 @@ internal sealed class GatesForm : RuleForm<GatesRule>
     protected override GatesRule Read(RuleFormValues typed, GatesRule? current)
     {
         var rows = typed.Rows("gates");
-        var ids = RowIdentity.Ids(rows);
+        var ids = RowIdentity.AssignIds(rows);
         return new([
             .. rows.Select(
-                (row, at) =>
+                (row, index) =>
                 {
-                    var before = current?.Gates.FirstOrDefault(gate => gate.Id == ids[at]);
+                    var before = current?.Gates.FirstOrDefault(gate => gate.Id == ids[index]);
                     var vi = row.TextOf("vi")!;
                     var sourceGate = current?.Gates.FirstOrDefault(gate => gate.Id == row.TextOf("unless"))
                         ?? throw row.ErrorAt("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
                     return new GradeRestriction(
-                        ids[at],
+                        ids[index],
                         row.TextsOf("blocks"),
                         WithLimit(sourceGate.Unless, row),
                         vi,
-                        RowIdentity.English(vi, before?.Vi, before?.En)
+                        RowIdentity.EnglishNameOf(vi, before?.Vi, before?.En)
                     );
                 }
             ),

@@ -7,17 +7,17 @@ namespace Procedures.Rules.Forms;
 /// </summary>
 internal static class RowIdentity
 {
-    public const string Was = "was";
+    public const string PreviousIdField = "was";
 
-    public static Field Field(IEnumerable<(string Id, Text Name)> before, string vi, string en) =>
-        new(Was, FieldType.Choice, new(vi, en))
+    public static Field CreateField(IEnumerable<(string Id, Text Name)> before, string vi, string en) =>
+        new(PreviousIdField, FieldType.Choice, new(vi, en))
         {
             Options = [.. before.Select(entry => new FieldOption(entry.Id, entry.Name))],
             Help = new("Để trống nếu là dòng mới.", "Leave empty for a new row."),
         };
 
     /// <summary>Returns the ids of the rows. A new row gets an id made from its name.</summary>
-    public static ImmutableArray<string> Ids(
+    public static ImmutableArray<string> AssignIds(
         ImmutableArray<RuleFormValues> rows,
         string name = "vi",
         params IEnumerable<string> reserved
@@ -26,17 +26,17 @@ internal static class RowIdentity
         var ids = ImmutableArray.CreateBuilder<string>();
         foreach (var row in rows)
         {
-            if (row.TextOf(Was) is { } was && ids.Contains(was))
+            if (row.TextOf(PreviousIdField) is { } previousId && ids.Contains(previousId))
                 throw row.ErrorAt(
-                    Was,
+                    PreviousIdField,
                     "Đã có một dòng khác nối tiếp mục này.",
                     "Another row already replaces this item."
                 );
             ids.Add(
-                row.TextOf(Was)
+                row.TextOf(PreviousIdField)
                     ?? Slug.Create(
                         row.TextOf(name)!,
-                        ids.Concat(reserved).Concat(rows.Select(other => other.TextOf(Was)).OfType<string>())
+                        ids.Concat(reserved).Concat(rows.Select(other => other.TextOf(PreviousIdField)).OfType<string>())
                     )
             );
         }
@@ -47,7 +47,7 @@ internal static class RowIdentity
     /// Returns the English name: the old one if the Vietnamese name is unchanged, otherwise the Vietnamese name until somebody translates
     /// it.
     /// </summary>
-    public static string English(string vi, string? viBefore, string? enBefore) =>
+    public static string EnglishNameOf(string vi, string? viBefore, string? enBefore) =>
         vi == viBefore && enBefore is not null ? enBefore : vi;
 }
 
@@ -81,7 +81,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                 Fields =
                 [
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
-                    RowIdentity.Field(
+                    RowIdentity.CreateField(
                         (current?.Grades ?? []).Select(grade => (grade.Id, grade.Name)),
                         "Là mức nào trước đây",
                         "Replaces"
@@ -111,7 +111,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                 .. current.Grades.Select(grade => new JsonObject
                 {
                     ["vi"] = grade.Vi,
-                    [RowIdentity.Was] = grade.Id,
+                    [RowIdentity.PreviousIdField] = grade.Id,
                     ["short"] = grade.ShortVi,
                     ["accumulates"] = ModeOptions[Modes.IndexOf(grade.Accumulates)].Id,
                     ["toPropose"] = grade.ToPropose,
@@ -122,23 +122,23 @@ internal sealed class GradesForm : RuleForm<GradesRule>
     protected override GradesRule Read(RuleFormValues typed, GradesRule? current)
     {
         var rows = typed.Rows("grades");
-        var ids = RowIdentity.Ids(rows);
+        var ids = RowIdentity.AssignIds(rows);
         ImmutableArray<Grade> grades =
         [
             .. rows.Select(
-                (row, at) =>
+                (row, index) =>
                 {
-                    var before = current?.Find(ids[at]);
+                    var before = current?.Find(ids[index]);
                     var vi = row.TextOf("vi")!;
                     var shortName = row.TextOf("short");
                     return new Grade(
-                        ids[at],
+                        ids[index],
                         vi,
-                        RowIdentity.English(vi, before?.Vi, before?.En),
+                        RowIdentity.EnglishNameOf(vi, before?.Vi, before?.En),
                         Modes[ModeOptions.Index().First(mode => mode.Item.Id == row.TextOf("accumulates")).Index],
                         row.TextOf("toPropose"),
                         shortName,
-                        shortName is null ? null : RowIdentity.English(shortName, before?.ShortVi, before?.ShortEn)
+                        shortName is null ? null : RowIdentity.EnglishNameOf(shortName, before?.ShortVi, before?.ShortEn)
                     );
                 }
             ),
@@ -162,7 +162,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                 [
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
                     new("from", FieldType.Number, new("Từ điểm", "Minimum score")) { Required = true, Min = 0 },
-                    RowIdentity.Field(
+                    RowIdentity.CreateField(
                         (current?.Bands ?? []).Select(band => (band.Id, band.Name)),
                         "Là mức nào trước đây",
                         "Replaces"
@@ -179,7 +179,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                 {
                     ["vi"] = band.Vi,
                     ["from"] = band.From,
-                    [RowIdentity.Was] = band.Id,
+                    [RowIdentity.PreviousIdField] = band.Id,
                 }),
             ]),
         };
@@ -195,14 +195,14 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                         "Hai mức không thể bắt đầu từ cùng một điểm.",
                         "Two grades cannot have the same minimum score."
                     );
-        var ids = RowIdentity.Ids(rows);
+        var ids = RowIdentity.AssignIds(rows);
         return new([
             .. rows.Select(
-                (row, at) =>
+                (row, index) =>
                 {
-                    var before = current?.Bands.FirstOrDefault(band => band.Id == ids[at]);
+                    var before = current?.Bands.FirstOrDefault(band => band.Id == ids[index]);
                     var vi = row.TextOf("vi")!;
-                    return new Band(ids[at], vi, RowIdentity.English(vi, before?.Vi, before?.En), row.Number("from"));
+                    return new Band(ids[index], vi, RowIdentity.EnglishNameOf(vi, before?.Vi, before?.En), row.Number("from"));
                 }
             ),
         ]);

@@ -17,7 +17,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
             ("years", new("năm", "years"))
         );
 
-    private static readonly ImmutableArray<DeadlineUnit> ByOption =
+    private static readonly ImmutableArray<DeadlineUnit> UnitsInOptionOrder =
     [
         DeadlineUnit.WorkingDays,
         DeadlineUnit.Days,
@@ -25,14 +25,14 @@ internal sealed class DurationForm : RuleForm<DurationRule>
         DeadlineUnit.Years,
     ];
 
-    public static string NameOf(DeadlineUnit unit) => Units[ByOption.IndexOf(unit)].Id;
+    public static string NameOf(DeadlineUnit unit) => Units[UnitsInOptionOrder.IndexOf(unit)].Id;
 
     public static DeadlineUnit UnitOf(string? name) =>
-        ByOption[Math.Max(0, Units.Index().FirstOrDefault(unit => unit.Item.Id == name).Index)];
+        UnitsInOptionOrder[Math.Max(0, Units.Index().FirstOrDefault(unit => unit.Item.Id == name).Index)];
 
     protected override ImmutableArray<Field> Fields(DurationRule? current, RuleFormContext context) =>
         [
-            Whole("amount", new("Số lượng", "Number"), 0),
+            WholeNumberField("amount", new("Số lượng", "Number"), 0),
             new("unit", FieldType.Choice, new("Tính bằng", "Unit")) { Required = true, Options = Units },
             new("before", FieldType.YesNo, new("Tính lùi về trước ngày mốc", "Count backwards from the date"))
             {
@@ -50,7 +50,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
 
     protected override DurationRule Read(RuleFormValues typed, DurationRule? current) =>
         new(
-            new(typed.IsYes("before") ? -typed.Whole("amount") : typed.Whole("amount"), UnitOf(typed.TextOf("unit"))),
+            new(typed.IsYes("before") ? -typed.WholeNumber("amount") : typed.WholeNumber("amount"), UnitOf(typed.TextOf("unit"))),
             current?.CountedFrom,
             current?.ChosenBy
         );
@@ -75,7 +75,7 @@ internal sealed class CountForm : RuleForm<CountRule>
     protected override JsonObject Fill(CountRule current) => new() { ["count"] = current.Count };
 
     protected override CountRule Read(RuleFormValues typed, CountRule? current) =>
-        new(typed.Whole("count")) { Min = current?.Min, Max = current?.Max };
+        new(typed.WholeNumber("count")) { Min = current?.Min, Max = current?.Max };
 }
 
 /// <summary>The form for a rule that is switched on or off.</summary>
@@ -124,13 +124,13 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
 
     protected override ImmutableArray<Field> Fields(ExtensionRule? current, RuleFormContext context) =>
         [
-            Whole("amount", new("Gia hạn nhiều nhất", "Maximum extension")),
+            WholeNumberField("amount", new("Gia hạn nhiều nhất", "Maximum extension")),
             new("unit", FieldType.Choice, new("Tính bằng", "Unit")) { Required = true, Options = DurationForm.Units },
-            Whole("times", new("Số lần trong một hồ sơ", "Extensions per case")),
+            WholeNumberField("times", new("Số lần trong một hồ sơ", "Extensions per case")),
             new("by", FieldType.Choice, new("Người gia hạn", "Who can extend it"))
             {
                 Required = true,
-                Options = RuleWords.Posts(context, current?.By),
+                Options = RuleWords.PostOptions(context, current?.By),
             },
         ];
 
@@ -145,8 +145,8 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
 
     protected override ExtensionRule Read(RuleFormValues typed, ExtensionRule? current) =>
         new(
-            new(typed.Whole("amount"), DurationForm.UnitOf(typed.TextOf("unit"))),
-            typed.Whole("times"),
+            new(typed.WholeNumber("amount"), DurationForm.UnitOf(typed.TextOf("unit"))),
+            typed.WholeNumber("times"),
             typed.TextOf("by")!
         );
 }

@@ -93,7 +93,7 @@ internal static class RecordFigureForm
         var name = row.TextOf("vi")!;
         var english = before?.Figures.FirstOrDefault(figure => figure.Vi == name)?.En ?? name;
         var measure = Enum.Parse<RecordMeasure>(row.TextOf("measure")!);
-        var ofType = kind.Fields.ToLookup(field => field.Type);
+        var fieldsByType = kind.Fields.ToLookup(field => field.Type);
         var measuredType = measure switch
         {
             RecordMeasure.Sum => RecordField.Number,
@@ -102,9 +102,9 @@ internal static class RecordFigureForm
         };
         return new(name, english, measure)
         {
-            Field = FieldIdOf(row, "field", ofType[measuredType]),
-            Over = FieldIdOf(row, "over", ofType[RecordField.Number]),
-            By = FieldIdOf(row, "by", ofType[RecordField.Choice]),
+            Field = FieldIdOf(row, "field", fieldsByType[measuredType]),
+            Over = FieldIdOf(row, "over", fieldsByType[RecordField.Number]),
+            By = FieldIdOf(row, "by", fieldsByType[RecordField.Choice]),
             Post = row.TextOf("post"),
             Rule = row.TextOf("rule"),
             ProvinceRule = row.TextOf("provinceRule"),
@@ -116,9 +116,9 @@ internal static class RecordFigureForm
 
     private static string? FieldIdOf(RuleFormValues row, string input, IEnumerable<RecordField> candidates)
     {
-        if (row.TextOf(input) is not { } words)
+        if (row.TextOf(input) is not { } fieldName)
             return null;
-        if (candidates.FirstOrDefault(field => field.Vi.Equals(words, StringComparison.OrdinalIgnoreCase)) is { } found)
+        if (candidates.FirstOrDefault(field => field.Vi.Equals(fieldName, StringComparison.OrdinalIgnoreCase)) is { } found)
             return found.Id;
         var names = string.Join(", ", candidates.Select(field => $"“{field.Vi}”"));
         throw names.Length == 0

@@ -15,14 +15,14 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     /// <summary>The id of the new rule. Null if the form is not for a kind of record.</summary>
     public static string? KeyOf(RuleFormValues typed) =>
         typed.TextOf(KindName) is { } name
-            ? OfficeRecords.RuleOf(Slug.Create(name, RecordKinds.All.Select(kind => kind.Id)))
+            ? OfficeRecords.RuleIdOf(Slug.Create(name, RecordKinds.All.Select(kind => kind.Id)))
             : null;
 
     protected override ImmutableArray<Field> Fields(RecordRule? current, RuleFormContext context) =>
         [
             new(KindName, FieldType.Text, new("Tên sổ", "Name")) { Required = true },
             // a later change would leave the existing records without a subject
-            .. current is null ? [About] : Array.Empty<Field>(),
+            .. current is null ? [SubjectField] : Array.Empty<Field>(),
             new("fields", FieldType.Repeat, new("Các cột", "Fields"))
             {
                 Help = new(
@@ -38,7 +38,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                     "Posts in the organisation that keeps the records. Leave empty for all officials in the "
                         + "unit and above."
                 ),
-                Options = Posts(context),
+                Options = PostOptions(context),
             },
             new("endedBy", FieldType.Choice, new("Dòng trong sổ tự hết hiệu lực khi", "Records expire after"))
             {
@@ -50,11 +50,11 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             },
             new("figures", FieldType.Repeat, new("Số liệu", "Figures"))
             {
-                Fields = RecordFigureForm.Fields(context, Posts(context)),
+                Fields = RecordFigureForm.Fields(context, PostOptions(context)),
             },
         ];
 
-    private static Field About =>
+    private static Field SubjectField =>
         new("about", FieldType.Choice, new("Sổ ghi về", "Record subject"))
         {
             Required = true,
@@ -64,7 +64,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             ),
         };
 
-    private static ImmutableArray<FieldOption> Posts(RuleFormContext context) =>
+    private static ImmutableArray<FieldOption> PostOptions(RuleFormContext context) =>
         Options(context.Roles.Kinds.Where(post => !post.At.IsEmpty).Select(post => (post.Id, post.Name)));
 
     private static ImmutableArray<Field> Columns(RecordRule? current, RuleFormContext context) =>
@@ -91,7 +91,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                 ? Array.Empty<Field>()
                 :
                 [
-                    RowIdentity.Field(
+                    RowIdentity.CreateField(
                         current.Fields.Select(field => (field.Id, field.Name)),
                         "Là cột nào trước đây",
                         "Replaces"
@@ -116,15 +116,15 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             ["type"] = field.Type,
             ["options"] = field.Options,
             ["key"] = field.Key,
-            [RowIdentity.Was] = field.Id,
+            [RowIdentity.PreviousIdField] = field.Id,
         };
 
     protected override RecordRule Read(RuleFormValues typed, RecordRule? current)
     {
         var name = typed.TextOf(KindName)!;
         var rows = typed.Rows("fields");
-        var ids = RowIdentity.Ids(rows, "vi", RecordField.Reserved);
-        var kind = new RecordRule(name, RowIdentity.English(name, current?.Vi, current?.En))
+        var ids = RowIdentity.AssignIds(rows, "vi", RecordField.Reserved);
+        var kind = new RecordRule(name, RowIdentity.EnglishNameOf(name, current?.Vi, current?.En))
         {
             OfOrganisations = current?.OfOrganisations ?? typed.TextOf("about") == RecordField.Organisation,
             EndedBy = typed.TextOf("endedBy") is not LastDayOnly and var ending ? ending : null,
@@ -146,7 +146,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     private static RecordField FieldOf(RuleFormValues row, string id, RecordField? before)
     {
         var name = row.TextOf("vi")!;
-        var english = RowIdentity.English(name, before?.Vi, before?.En);
+        var english = RowIdentity.EnglishNameOf(name, before?.Vi, before?.En);
         return new(id, row.TextOf("type")!, name, english, row.TextOf("options"), row.IsYes("key"));
     }
 }

@@ -88,7 +88,7 @@ internal sealed class ReminderScheduleForm : RuleForm<ReminderScheduleRule>
                 who,
                 RuleWords.RecipientLabel(who, context.Roles)
             )),
-            .. RuleWords.Posts(
+            .. RuleWords.PostOptions(
                 context,
                 current
                     ?.Ladder.Rungs.SelectMany(reminder => reminder.To)
@@ -121,12 +121,12 @@ internal sealed class ReminderScheduleForm : RuleForm<ReminderScheduleRule>
         };
 
     protected override ReminderScheduleRule Read(RuleFormValues typed, ReminderScheduleRule? current) =>
-        new(new(current?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => Rung(row, current))]));
+        new(new(current?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => ReadReminder(row, current))]));
 
-    private static ScheduledReminder Rung(RuleFormValues row, ReminderScheduleRule? current)
+    private static ScheduledReminder ReadReminder(RuleFormValues row, ReminderScheduleRule? current)
     {
         var when = row.TextOf("when");
-        var amount = row.Whole("amount");
+        var amount = row.WholeNumber("amount");
         if (when == Month && amount > 31)
             throw row.ErrorAt(
                 "amount",
@@ -147,7 +147,7 @@ internal sealed class ReminderScheduleForm : RuleForm<ReminderScheduleRule>
             row.Has("every")
                 ? string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{row.Whole("every")} working-days {row.TextOf("channel")}"
+                    $"{row.WholeNumber("every")} working-days {row.TextOf("channel")}"
                 )
                 : null
         )

@@ -22,7 +22,7 @@ internal abstract class RuleForm
     internal static Condition WhenChosen(string field, params string[] chosen) =>
         new Compare(new PathTerm(field), Operator.In, new LiteralTerm(JsonSerializer.SerializeToElement(chosen)));
 
-    private protected static Field Whole(string id, Text label, int min = 1) =>
+    private protected static Field WholeNumberField(string id, Text label, int min = 1) =>
         new(id, FieldType.Number, label)
         {
             Required = true,
@@ -79,7 +79,7 @@ internal readonly record struct RuleFormValues(JsonElement Data, string Path = "
 
     public decimal Number(string field, decimal otherwise = 0) => GetValue(field).Number ?? otherwise;
 
-    public int Whole(string field, int otherwise = 0) => (int)Number(field, otherwise);
+    public int WholeNumber(string field, int otherwise = 0) => (int)Number(field, otherwise);
 
     public bool IsYes(string field) => GetValue(field).IsSameAs(Value.Of(true));
 
@@ -90,7 +90,7 @@ internal readonly record struct RuleFormValues(JsonElement Data, string Path = "
     public ImmutableArray<RuleFormValues> Rows(string field)
     {
         var parentPath = Path;
-        return [.. Data.ItemsOf(field).Select((row, at) => new RuleFormValues(row, $"{parentPath}{field}[{at}]."))];
+        return [.. Data.ItemsOf(field).Select((row, index) => new RuleFormValues(row, $"{parentPath}{field}[{index}]."))];
     }
 
     public RuleInputException ErrorAt(string field, string vi, string en) => new(Path + field, vi, en);

@@ -10,7 +10,7 @@ internal static class RuleForms
         List = new ListForm(),
         Date = new DateForm(),
         Extension = new ExtensionForm(),
-        Ladder = new ReminderScheduleForm(),
+        ReminderSchedule = new ReminderScheduleForm(),
         Cap = new CapForm(),
         Grades = new GradesForm(),
         Bands = new BandsForm(),
@@ -19,14 +19,14 @@ internal static class RuleForms
         Record = new RecordForm();
 
     /// <summary>The kinds of rule that an office can create. Its own procedures can then refer to them.</summary>
-    public static readonly ImmutableArray<(string Id, RuleForm Form)> ForNew =
+    public static readonly ImmutableArray<(string Id, RuleForm Form)> Creatable =
     [
         ("duration", Duration),
         ("count", Count),
         ("threshold", Threshold),
         ("flag", Flag),
         ("list", List),
-        ("ladder", Ladder),
+        ("ladder", ReminderSchedule),
         ("grades", Grades),
         ("bands", Bands),
         ("record", Record),

@@ -128,7 +128,7 @@ internal static class RuleWords
     /// Returns the post@place options for a rule: those that any rule already uses, the common ones, the office's own
     /// posts, and the current values.
     /// </summary>
-    public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> current) =>
+    public static ImmutableArray<FieldOption> PostOptions(RuleFormContext context, params IEnumerable<string?> current) =>
         [
             .. context
                 .Rules.All.SelectMany(value =>
@@ -139,7 +139,7 @@ internal static class RuleWords
                         _ => [],
                     }
                 )
-                .Concat(Usual)
+                .Concat(CommonRecipients)
                 .Concat(
                     context
                         .Roles.Kinds.Where(post => !post.Retired && !Roles.Shipped.IsKnown(post.Id))
@@ -152,7 +152,7 @@ internal static class RuleWords
                 .Select(who => new FieldOption(who, RecipientLabel(who, context.Roles))),
         ];
 
-    private static readonly string[] Usual =
+    private static readonly string[] CommonRecipients =
     [
         .. from role in new[] { Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.OrganisationHead }
         from place in new[] { Places.Grassroots, Places.Above, Places.Decider }
@@ -166,12 +166,12 @@ internal static class RuleWords
             ["handler"] => new("Người đang xử lý", "Assignee"),
             ["head"] => new("Người đứng đầu nơi xử lý", "Head of the assignee’s unit"),
             [var role, var place] => new(
-                $"{roles.NameOf(role)} – {Place(place).Vi}",
-                $"{roles.LabelOf(role).En} – {Place(place).En}"
+                $"{roles.NameOf(role)} – {PlaceLabel(place).Vi}",
+                $"{roles.LabelOf(role).En} – {PlaceLabel(place).En}"
             ),
             [var role, ..] => roles.LabelOf(role),
             [] => new(who),
         };
 
-    private static Text Place(string place) => Places.All.FirstOrDefault(entry => entry.Id == place).Name ?? new(place);
+    private static Text PlaceLabel(string place) => Places.All.FirstOrDefault(entry => entry.Id == place).Name ?? new(place);
 }

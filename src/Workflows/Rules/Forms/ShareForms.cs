@@ -18,8 +18,8 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
                 Required = true,
                 Options = Options((AtLeast, new("ít nhất", "at least")), (MoreThan, new("trên", "more than"))),
             },
-            Whole("part", new("Số phần", "Numerator")),
-            Whole("whole", new("Trên tổng số phần", "Denominator")) with
+            WholeNumberField("part", new("Số phần", "Numerator")),
+            WholeNumberField("whole", new("Trên tổng số phần", "Denominator")) with
             {
                 Help = new(
                     "2/3 là: 2 phần trên tổng số 3 phần.",
@@ -29,11 +29,11 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
             new("base", FieldType.Choice, new("Tính trên", "Based on"))
             {
                 Required = true,
-                Options = Bases(current, context),
+                Options = BaseOptions(current, context),
             },
         ];
 
-    private static ImmutableArray<FieldOption> Bases(ThresholdRule? current, RuleFormContext context)
+    private static ImmutableArray<FieldOption> BaseOptions(ThresholdRule? current, RuleFormContext context)
     {
         ImmutableArray<FieldOption> known =
         [
@@ -63,8 +63,8 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 
     protected override ThresholdRule Read(RuleFormValues typed, ThresholdRule? current)
     {
-        var part = typed.Whole("part");
-        var whole = typed.Whole("whole");
+        var part = typed.WholeNumber("part");
+        var whole = typed.WholeNumber("whole");
         var strict = typed.TextOf("comparator") == MoreThan;
         if (part > whole)
             throw typed.ErrorAt(
@@ -89,8 +89,8 @@ internal sealed class CapForm : RuleForm<CapRule>
 
     protected override ImmutableArray<Field> Fields(CapRule? current, RuleFormContext context) =>
         [
-            Whole("part", new("Nhiều nhất: số phần", "Maximum: numerator")),
-            Whole("whole", new("Trên tổng số phần", "Denominator")),
+            WholeNumberField("part", new("Nhiều nhất: số phần", "Maximum: numerator")),
+            WholeNumberField("whole", new("Trên tổng số phần", "Denominator")),
             new("atLeast", FieldType.Number, new("Luôn được ít nhất", "Minimum always allowed"))
             {
                 Whole = true,
@@ -130,10 +130,10 @@ internal sealed class CapForm : RuleForm<CapRule>
 
     protected override CapRule Read(RuleFormValues typed, CapRule? current) =>
         new(
-            typed.Whole("part"),
-            typed.Whole("whole"),
-            typed.Whole("atLeast"),
+            typed.WholeNumber("part"),
+            typed.WholeNumber("whole"),
+            typed.WholeNumber("atLeast"),
             typed.IsYes("others") ? CapRule.Others : null,
-            typed.Whole("joinBelow")
+            typed.WholeNumber("joinBelow")
         );
 }

@@ -15,28 +15,28 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     );
 
     /// <summary>The highest campaign that counts the case.</summary>
-    internal ParentCase? Leading => State.CampaignAt(State.Organisation, Facts.Organisations, Today);
+    internal ParentCase? HighestCampaign => State.CampaignAt(State.Organisation, Facts.Organisations, Today);
 
     /// <summary>Records the progress of a sub-case after every step, for each campaign that counts it. Its sheets follow those campaigns.</summary>
     internal void RecordProgress()
     {
         if (State is null or { Parent: null, AdoptedBy: null })
             return;
-        foreach (var counting in State.CountedBy())
+        foreach (var parent in State.CountedBy())
         {
-            if (HasMovedOutOf(counting))
-                Leave(counting);
+            if (HasMovedOutOf(parent))
+                Leave(parent);
             else
-                RecordProgressIn(counting);
+                RecordProgressIn(parent);
         }
         if (State is { AdoptedBy: not null } or { Parent.HasLeft: true })
             foreach (var item in State.WorkItems.Values)
                 Run.SharedSheets.FollowCampaign(item);
     }
 
-    private void RecordProgressIn(ParentCase counting)
+    private void RecordProgressIn(ParentCase parent)
     {
-        if (CampaignOf(counting) is not { } campaign)
+        if (CampaignOf(parent) is not { } campaign)
             return;
         var completed = (
             Run.Events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted
@@ -44,31 +44,31 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         var progress = SubCaseMeter.Measure(
             campaign,
             State,
-            counting.Progress,
+            parent.Progress,
             Definition.SecretSteps(),
-            counting.Given is { } given ? new GivenValues(Values(), given) : Values(),
+            parent.Given is { } given ? new GivenValues(Values(), given) : Values(),
             completed
         );
-        if (!progress.Equals(counting.Progress ?? SubCaseProgress.Begun))
-            Emit(new ProgressChanged(progress) { Adopter = AdopterOf(counting) });
+        if (!progress.Equals(parent.Progress ?? SubCaseProgress.Empty))
+            Emit(new ProgressChanged(progress) { Adopter = AdopterOf(parent) });
     }
 
     /// <summary>
     /// Checks whether the case has moved out of the campaign's unit. A new case is counted as it was planned, so it
     /// leaves the campaign at its next step at the earliest.
     /// </summary>
-    private bool HasMovedOutOf(ParentCase counting) =>
-        counting.Unit is { } unit
+    private bool HasMovedOutOf(ParentCase parent) =>
+        parent.Unit is { } unit
         && !State.IsClosed
         && Run.Before is not null
         && !Facts.Organisations.IsWithin(State.Organisation, unit, Today);
 
     /// <summary>Returns the launching case if it has only adopted this one; null if it opened it.</summary>
-    private CaseId? AdopterOf(ParentCase counting) => counting.Case == State.Parent?.Case ? null : counting.Case;
+    private CaseId? AdopterOf(ParentCase parent) => parent.Case == State.Parent?.Case ? null : parent.Case;
 
     /// <param name="campaign">the launching case; null: the one that opened this case</param>
-    private ParentCase? Counting(CaseId? campaign) =>
-        State.CountedBy().FirstOrDefault(counting => counting.Case == (campaign ?? State.Parent?.Case));
+    private ParentCase? FindCountingCampaign(CaseId? campaign) =>
+        State.CountedBy().FirstOrDefault(parent => parent.Case == (campaign ?? State.Parent?.Case));
 
     /// <summary>Lets another campaign count the case. Its deadlines apply only where they are earlier.</summary>
     internal Decision Adopt(AdoptCase adopt)
@@ -81,28 +81,28 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         Emit(new CaseAdopted(adopter));
         RecordProgress();
         if (!State.IsClosed && !dueBefore.SequenceEqual(DueDatesOf(adopter)))
-            Run.ComputedDates.FollowData("campaign", $"Theo hạn của đợt “{adopter.Name}”.");
+            Run.ComputedDates.RecomputeAfterDataChange("campaign", $"Theo hạn của đợt “{adopter.Name}”.");
         return Accept(Nothing);
     }
 
-    private DateOnly?[] DueDatesOf(ParentCase counting) =>
-        [.. (CampaignOf(counting)?.Milestones ?? []).Select(milestone => DueOf(milestone.Id))];
+    private DateOnly?[] DueDatesOf(ParentCase parent) =>
+        [.. (CampaignOf(parent)?.Milestones ?? []).Select(milestone => DueOf(milestone.Id))];
 
     /// <summary>Returns the earliest due date that the campaigns of the case give to a milestone.</summary>
-    internal DateOnly? DueOf(string milestone) => State.CountedBy().Min(counting => DueIn(counting, milestone));
+    internal DateOnly? DueOf(string milestone) => State.CountedBy().Min(parent => DueIn(parent, milestone));
 
-    private DateOnly? DueIn(ParentCase counting, string id)
+    private DateOnly? DueIn(ParentCase parent, string id)
     {
-        var milestones = CampaignOf(counting)?.Milestones ?? [];
+        var milestones = CampaignOf(parent)?.Milestones ?? [];
         var (index, milestone) = milestones.Index().FirstOrDefault(entry => entry.Item.Id == id);
         if (milestone is null)
             return null;
-        var planned = milestone.Due is PathTerm term ? GivenValues.GetValue(counting.Given, term.Path)?.Day : null;
-        return counting.Progress?.Milestones.ElementAtOrDefault(index).Due ?? planned;
+        var planned = milestone.Due is PathTerm term ? GivenValues.GetValue(parent.Given, term.Path)?.Day : null;
+        return parent.Progress?.Milestones.ElementAtOrDefault(index).Due ?? planned;
     }
 
     /// <summary>Takes the case out of a campaign. The deadlines of open tasks stay as they are.</summary>
-    private void Leave(ParentCase counting) => Emit(new CampaignLeft(counting.Case, counting.Name));
+    private void Leave(ParentCase parent) => Emit(new CampaignLeft(parent.Case, parent.Name));
 
     /// <summary>The campaign as it was configured when it opened the case.</summary>
     internal Campaign? CampaignOf(ParentCase parent) =>
@@ -112,7 +112,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     internal void LaunchAtOnce(Token token, SubCases step)
     {
         Run.WorkItems.Open(token, step, null);
-        Emit(step.Launched(State, Facts, Values(), Today));
+        Emit(step.CreateLaunchEvent(State, Facts, Values(), Today));
     }
 
     /// <summary>
@@ -129,7 +129,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         var context = new StepContext(Run, step, item);
         if (step.End(context, command.Counts) is not { } settled)
             return Accept(Nothing);
-        if (settled.Outcome == SubCases.Incomplete && step.Extended(context, command.Counts) is { } moved)
+        if (settled.Outcome == SubCases.Incomplete && step.TryExtend(context, command.Counts) is { } moved)
         {
             Emit(moved);
             return Accept(Nothing);
@@ -156,12 +156,12 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     /// </summary>
     internal Decision EndAsking(EndAsking end)
     {
-        if (end.Campaign is not null && Counting(end.Campaign) is null)
+        if (end.Campaign is not null && FindCountingCampaign(end.Campaign) is null)
             return Accept(Nothing);
         // a campaign ends only the cases that it opened and that no other campaign needs
-        if (Counting(end.Campaign) is { } counting && (AdopterOf(counting) is not null || State.CountedBy().Length > 1))
+        if (FindCountingCampaign(end.Campaign) is { } parent && (AdopterOf(parent) is not null || State.CountedBy().Length > 1))
         {
-            Leave(counting);
+            Leave(parent);
             return Accept(Nothing);
         }
         if (end.Discarded)
@@ -170,14 +170,14 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Run.Finish(CaseEnds.Discarded, withdrawn: true);
             return Accept(Nothing);
         }
-        var isBusy = !State.WorkItems.IsEmpty;
+        var hasOpenWork = !State.WorkItems.IsEmpty;
         Emit(new AnswersClosed(Today));
         if (Definition.RequestRole is RequestRole.Answers)
             Run.Finish(
                 RequestAnswer.FromCase(State).IsSent ? RequestSteps.Answered : AnswerWorkflow.Silent,
                 withdrawn: false
             );
-        else if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && isBusy))
+        else if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && hasOpenWork))
             Run.Finish(answer.Outcome, withdrawn: false);
         else if (end.Withdrawn)
             Run.Finish(ScopeChange.OutOfScope, withdrawn: true);
@@ -192,10 +192,10 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     internal Decision LeaveScope(LeaveScope leave)
     {
         RequireReason(leave.Reason);
-        var counting = Counting(leave.Campaign);
-        if (counting is not null && AdopterOf(counting) is not null)
-            Leave(counting);
-        else if (counting is not null || leave.Campaign is null)
+        var parent = FindCountingCampaign(leave.Campaign);
+        if (parent is not null && AdopterOf(parent) is not null)
+            Leave(parent);
+        else if (parent is not null || leave.Campaign is null)
             EndOutOfScope(leave.Reason);
         return Accept(Nothing);
     }
@@ -210,13 +210,13 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     internal Decision ChangeCampaign(ChangeCampaign change)
     {
         if (
-            Counting(change.Campaign) is not { } parent
+            FindCountingCampaign(change.Campaign) is not { } parent
             || parent.Name == change.Name && GivenValues.AreSame(parent.Given, change.Given)
         )
             return Accept(Nothing);
         Emit(new CampaignChanged(change.Name, change.Given, change.Reason) { Adopter = AdopterOf(parent) });
         RecordProgress();
-        Run.ComputedDates.FollowData("campaign", change.Reason);
+        Run.ComputedDates.RecomputeAfterDataChange("campaign", change.Reason);
         return Accept(Nothing);
     }
 

@@ -18,13 +18,13 @@ public sealed record CaseTally(
     /// <param name="cases">how each ended (null: it is open), and what is kept of its last meeting</param>
     public static CaseTally From(IReadOnlyCollection<(string? Result, JsonElement? Meeting)> cases)
     {
-        JsonElement[] held =
+        JsonElement[] heldMeetings =
         [
             .. cases.Where(@case => @case.Result == Meeting.Held).Select(@case => @case.Meeting).OfType<JsonElement>(),
         ];
         decimal[] points =
         [
-            .. held.Select(sheet => Value.GetValue(sheet, VoteSheetFields.Score).Number).OfType<decimal>(),
+            .. heldMeetings.Select(sheet => Value.GetValue(sheet, VoteSheetFields.Score).Number).OfType<decimal>(),
         ];
         return new(
             cases.Count,
@@ -38,6 +38,6 @@ public sealed record CaseTally(
             points.Length == 0 ? null : decimal.Truncate(points.Sum() * 10 / points.Length) / 10
         );
 
-        int Sum(string field) => held.Sum(sheet => Value.GetValue(sheet, field).Whole ?? 0);
+        int Sum(string field) => heldMeetings.Sum(sheet => Value.GetValue(sheet, field).Whole ?? 0);
     }
 }

@@ -28,7 +28,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 .Select(@case => ValueIn(@case, query[1], string.Join('.', query[2..])))
                 .LastOrDefault(value => !value.IsEmpty)
                 ?? Value.Empty,
-            _ => Value.Of(cases.Max(@case => DayOf(@case, query[1]).Due)),
+            _ => Value.Of(cases.Max(@case => MilestoneDayOf(@case, query[1]).Due)),
         };
     }
 
@@ -45,7 +45,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             )
             : new(
                 State.Id,
-                Run.Campaigns.Leading?.Case,
+                Run.Campaigns.HighestCampaign?.Case,
                 Run.Routing.PlaceOf(related.Of) is { } place ? Facts.Organisations.PathAt(place, Today) : null,
                 null,
                 null,
@@ -121,7 +121,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         HashSet<long> unfinished =
         [
             .. cases
-                .Where(@case => @case.State != "ended" && DayOf(@case, milestone).Reached is null)
+                .Where(@case => @case.State != "ended" && MilestoneDayOf(@case, milestone).Reached is null)
                 .Select(@case => @case.Row),
         ];
         if (
@@ -155,7 +155,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             ? Facts.FindVersion?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign
             : null;
 
-    internal MilestoneDay DayOf(RelatedCase related, string milestone) =>
+    internal MilestoneDay MilestoneDayOf(RelatedCase related, string milestone) =>
         CampaignOf(related)
             ?.Milestones.Select((candidate, index) => (candidate.Id, At: index))
             .FirstOrDefault(candidate => candidate.Id == milestone)

@@ -24,19 +24,19 @@ public sealed record Exchange(QuestionAsked Asked, Instant AskedAt)
         var exchanges = new OrderedDictionary<string, Exchange>();
         foreach (var entry in entries)
         {
-            if (entry.Events is not [ColleagueEvent talk])
+            if (entry.Events is not [ColleagueEvent colleagueEvent])
                 continue;
-            var id = talk.Question.Id;
-            if (talk is QuestionAsked asked)
+            var id = colleagueEvent.Question.Id;
+            if (colleagueEvent is QuestionAsked asked)
                 exchanges[id] = new(asked, entry.At);
             else if (exchanges.TryGetValue(id, out var exchange))
-                exchanges[id] = exchange.After(talk, entry);
+                exchanges[id] = exchange.Apply(colleagueEvent, entry);
         }
         return [.. exchanges.Values];
     }
 
-    private Exchange After(ColleagueEvent talk, CaseEntry entry) =>
-        talk is QuestionAnswered answered
+    private Exchange Apply(ColleagueEvent colleagueEvent, CaseEntry entry) =>
+        colleagueEvent is QuestionAnswered answered
             ? this with
             {
                 Answer = answered.Text,

@@ -22,7 +22,7 @@ internal sealed class CorrectedDates(Run run) : RunPart(run)
     /// <summary>
     /// Returns an error if a later step would have an earlier date than this one after the correction, or else null.
     /// </summary>
-    internal Text? OrderFault(SentForm sent, DateOnly day)
+    internal Text? FindOrderError(SentForm sent, DateOnly day)
     {
         var corrected = State.Visits[sent.Done.Step];
         // a refusal must not reveal that the case has passed a secret step

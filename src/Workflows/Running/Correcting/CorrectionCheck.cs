@@ -13,7 +13,7 @@ namespace Procedures.Running;
 internal sealed class CorrectionCheck(Run run) : RunPart(run)
 {
     private static readonly Refusal ChangesOutcome = new(
-        CorrectStep.Decides,
+        CorrectStep.ChangesOutcomeCode,
         "Sửa như vậy làm thay đổi kết quả hoặc việc đã làm theo bước này. Đề nghị cán bộ cấp trên mở lại hồ sơ từ bước này.",
         "This would change the outcome or affect later steps. Ask a higher-level officer to reopen the case "
             + "from this step."
@@ -36,7 +36,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     {
         var entry = sent.Entry;
         var done = sent.Done;
-        var (data, settled, changedIds) = Read(sent, typed);
+        var (data, settled, changedIds) = ReadCorrectedForm(sent, typed);
         var item = Facts.StateBefore(entry.Number).WorkItems[done.WorkItem];
         var currentStep = new StepContext(Run, StepOf(done), item).Step;
         RefuseUnless(
@@ -46,10 +46,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             ChangesOutcome
         );
         DateOnly? day = changedIds.Contains(currentStep.EventDate)
-            ? AsWhenSent(State, entry).EventDateOf(currentStep, data)
+            ? CreateRunAsOf(State, entry).EventDateOf(currentStep, data)
             : null;
         RefuseUnless(day is null || Run.CorrectedDates.CanMoveTo(sent, day.Value), ChangesOutcome);
-        if (day is not null && Run.CorrectedDates.OrderFault(sent, day.Value) is { } fault)
+        if (day is not null && Run.CorrectedDates.FindOrderError(sent, day.Value) is { } fault)
             throw new RefusedException(
                 ChangesOutcome with
                 {
@@ -65,45 +65,45 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             Vote = settled.Vote,
         };
         var corrected = correction.ApplyTo(State);
-        var oldCheck = AsWhenSent(State, entry).CorrectionCheck;
+        var oldCheck = CreateRunAsOf(State, entry).CorrectionCheck;
         var oldEffects = oldCheck.EffectsOf(done.Step);
-        var newEffects = AsWhenSent(corrected, entry).CorrectionCheck.EffectsOf(done.Step);
-        var removed = Missing(oldEffects, from: newEffects);
-        var added = Missing(newEffects, from: oldEffects);
-        var ofSubject = CorrectSubject(sent, [.. removed.OfType<MemberEffect>()], [.. added.OfType<MemberEffect>()]);
+        var newEffects = CreateRunAsOf(corrected, entry).CorrectionCheck.EffectsOf(done.Step);
+        var removed = EffectsMissingFrom(oldEffects, from: newEffects);
+        var added = EffectsMissingFrom(newEffects, from: oldEffects);
+        var subjectEffects = CorrectSubject(sent, [.. removed.OfType<MemberEffect>()], [.. added.OfType<MemberEffect>()]);
 
         // a date of birth can decide something, but a name cannot
-        var subject = State.Subject with { Facts = SubjectCorrections.Apply(State.Subject, ofSubject).Facts };
-        var newCheck = AsWhenSent(corrected with { Subject = subject }, entry).CorrectionCheck;
+        var subject = State.Subject with { Facts = SubjectCorrections.Apply(State.Subject, subjectEffects).Facts };
+        var newCheck = CreateRunAsOf(corrected with { Subject = subject }, entry).CorrectionCheck;
         RefuseUnless(
-            EvaluatedSince(sent).All(mention => oldCheck.Evaluate(mention) == newCheck.Evaluate(mention)),
+            MentionsEvaluatedSince(sent).All(mention => oldCheck.Evaluate(mention) == newCheck.Evaluate(mention)),
             ChangesOutcome
         );
-        var records = CorrectRecords(
+        var recordEffects = CorrectRecords(
             [.. removed.Where(effect => effect is not MemberEffect)],
             [.. added.Where(effect => effect is not MemberEffect)]
         );
-        return (correction, [.. ofSubject, .. records]);
+        return (correction, [.. subjectEffects, .. recordEffects]);
     }
 
     /// <summary>
     /// Checks the corrected form as the step would have, and returns the complete form. Refuses a form without a
     /// change.
     /// </summary>
-    internal (JsonElement Data, Settled? Settled, string[] ChangedIds) Read(SentForm sent, JsonElement typed)
+    internal (JsonElement Data, Settled? Settled, string[] ChangedIds) ReadCorrectedForm(SentForm sent, JsonElement typed)
     {
         var entry = sent.Entry;
         var done = sent.Done;
         RefuseDateAfterEntry(sent, typed);
         var before = Facts.StateBefore(entry.Number) with { Agenda = State.Agenda };
-        var (oldForm, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
-        var (newForm, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
+        var (oldForm, _, errorsBefore) = CreateRunAsOf(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
+        var (newForm, settled, errors) = CreateRunAsOf(before, entry).CorrectionCheck.ReadAgain(done, typed);
 
         // a value that differs only because it is read again today, such as a computed field, stays as it was sent
-        var changedIds = FormFields.Differing(oldForm, newForm);
+        var changedIds = FormFields.FindDifferingIds(oldForm, newForm);
         // On another date the form may not ask who else was present. These people still attended, so the list stays
         // unless the user changed it.
-        if (!FormFields.Differing(sent.Data, typed).Contains(VoteSheetFields.AlsoPresent))
+        if (!FormFields.FindDifferingIds(sent.Data, typed).Contains(VoteSheetFields.AlsoPresent))
             changedIds = [.. changedIds.Except([VoteSheetFields.AlsoPresent])];
         // an untouched field may fail its check today because of what the case has done since, such as awarding the badge
         RefuseOn(
@@ -138,11 +138,11 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
 
     /// <summary>Returns the fields of a vote that a change of its meeting changes, with their new values.</summary>
     /// <param name="counts">the counts that were typed with the change</param>
-    internal JsonElement FollowingMeeting(SentForm sent, MeetingChange change, JsonElement counts)
+    internal JsonElement FieldsChangedByMeeting(SentForm sent, MeetingChange change, JsonElement counts)
     {
         var before = Facts.StateBefore(sent.Entry.Number);
         var vote = new StepContext(
-            AsWhenSent(before, sent.Entry),
+            CreateRunAsOf(before, sent.Entry),
             StepOf(sent.Done),
             before.WorkItems[sent.Done.WorkItem]
         );
@@ -155,7 +155,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var unchanged = change.Before is { } form ? SittingVotes.SharedFacts(vote, form, change.Place, new([])) : [];
         var isRestricted = WaitingVote.IsRestricted(before, vote.Step);
         foreach (var (field, value) in unchanged)
-            if (JsonNode.DeepEquals(value, shared[field]) || (isRestricted && IsOwn(field, value)))
+            if (JsonNode.DeepEquals(value, shared[field]) || (isRestricted && IsTypedOnVote(field, value)))
                 shared.Remove(field);
         RefuseOn(errors.Without(field => !shared.ContainsKey(field)));
 
@@ -174,8 +174,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         return JsonSerializer.SerializeToElement(shared);
 
         // a restricted vote is typed on its own page, and keeps what it did not take from the sitting
-        bool IsOwn(string field, JsonNode? ofSitting) =>
-            SittingFields.OfConfirmation.Contains(field)
+        bool IsTypedOnVote(string field, JsonNode? ofSitting) =>
+            SittingFields.ConfirmationFields.Contains(field)
             || !JsonNode.DeepEquals(ofSitting, Value.GetValue(sent.Data, field).ToJson());
     }
 
@@ -186,7 +186,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <param name="followed">the record that the vote follows to that day; null: its own date is corrected</param>
     internal JsonElement WithAttendees(SentForm sent, JsonElement typed, JsonElement? followed)
     {
-        var changed = FormFields.Differing(sent.Data, typed);
+        var changed = FormFields.FindDifferingIds(sent.Data, typed);
         if (
             !changed.Contains(VoteSheetFields.MeetingDate)
             || changed.Contains(VoteSheetFields.AlsoPresent)
@@ -196,20 +196,20 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             return typed;
         var before = Facts.StateBefore(sent.Entry.Number);
         var item = before.WorkItems[sent.Done.WorkItem];
-        var vote = new StepContext(AsWhenSent(before, sent.Entry), StepOf(sent.Done), item) { Typed = typed };
+        var vote = new StepContext(CreateRunAsOf(before, sent.Entry), StepOf(sent.Done), item) { Typed = typed };
         // the meeting of the old day moves with the vote
-        var ofDays = new[] { vote.On, visit.EventDate }
-            .Select(day => Facts.OpenMeeting(seat, day)?.Sheet)
+        var meetingsOnEitherDay = new[] { vote.On, visit.EventDate }
+            .Select(day => Facts.UnrestrictedMeeting(seat, day)?.Sheet)
             .Where(sheet => sheet is { } other && SameMeeting.IsSameRoom(typed, other));
         if (
-            ofDays.Prepend(followed).FirstOrDefault(HasRoll) is not { } meeting
+            meetingsOnEitherDay.Prepend(followed).FirstOrDefault(HasRoll) is not { } meeting
             || Value.GetValue(typed, VoteSheetFields.Present).Whole
                 != Value.GetValue(meeting, VoteSheetFields.Present).Whole
             || VoteSheetFields.BaseByRoll(vote, meeting) is not { } @base
             || VoteSheetFields.AlsoPresentRows(@base) is not { } rows
         )
             return typed;
-        return FormFields.Over(
+        return FormFields.Overlay(
             typed,
             JsonSerializer.SerializeToElement(new JsonObject { [VoteSheetFields.AlsoPresent] = rows })
         );
@@ -217,7 +217,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         static bool HasRoll(JsonElement? sheet) => sheet?.TryGetProperty(MeetingFields.Roll, out _) == true;
     }
 
-    private static RegisterEffect[] Missing(
+    private static RegisterEffect[] EffectsMissingFrom(
         Dictionary<string, RegisterEffect> effects,
         Dictionary<string, RegisterEffect> from
     ) => [.. effects.ExceptBy(from.Keys, effect => effect.Key).Select(effect => effect.Value)];
@@ -234,7 +234,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
         foreach (var (wrong, right) in removed.Zip(added))
         {
-            var effect = SubjectCorrections.Replacing(wrong, right);
+            var effect = SubjectCorrections.FindCorrectingEffect(wrong, right);
             var isSuperseded = later.Any(other => other.GetType() == wrong.GetType());
             RefuseUnless(effect is not null && !isSuperseded && Concerned is not null, ChangesOutcome);
             if (Run.PendingRegister.FaultOfValues(effect!) is { Sentence: var fault })
@@ -246,7 +246,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     }
 
     /// <summary>Creates a separate run, at the time and with the actor of the entry. It is used only to evaluate.</summary>
-    private Run AsWhenSent(CaseState state, CaseEntry entry) =>
+    private Run CreateRunAsOf(CaseState state, CaseEntry entry) =>
         new(
             state,
             Definition,
@@ -258,7 +258,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     private HumanStep StepOf(WorkItemCompleted done)
     {
         var step = Definition.Step(done.Step);
-        if (OutsideForm.Wrote(done.Data))
+        if (OutsideForm.WasUsedFor(done.Data))
             return OutsideForm.Build(step, Definition);
         return done.PaperAuthor is null ? step : PaperForms.AdaptStep(step, Definition);
     }
@@ -292,14 +292,14 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         (data, settled) = Run.Scores.WithComputedPoints(currentStep, data, settled);
         Run.Recusal.Check(currentStep, data, errors);
         if (settled.Outcome == done.Outcome)
-            Run.FormChecks.Check(currentStep, outcome, completion, data, errors, ends: false);
+            Run.FormChecks.Check(currentStep, outcome, completion, data, errors, completesStep: false);
         if (settled.Next is null && Run.Periods.PeriodError(currentStep, data) is { } outside)
             errors.Add(currentStep.EventDate!, outside);
-        return (step.Recorded(data, settled), settled, errors);
+        return (step.DataToStore(data, settled), settled, errors);
     }
 
     /// <summary>Returns every term and condition of the workflow that the case evaluated with this form or after it.</summary>
-    private IEnumerable<Mention> EvaluatedSince(SentForm sent)
+    private IEnumerable<Mention> MentionsEvaluatedSince(SentForm sent)
     {
         var step = sent.Done.Step;
         // a refusal must not reveal whether the case has passed a restricted step, so every node counts if the workflow
@@ -308,7 +308,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var passed = hasSecrets
             ? Definition.Nodes.Keys
             : Run.EventsSince(sent.Entry.Number).Select(NodeOf).Append(step).OfType<string>().Distinct();
-        var ofNodes = passed
+        var nodeMentions = passed
             .Select(Definition.Nodes.GetValueOrDefault)
             .OfType<Node>()
             .Where(node => node is not ({ OnlySends: true } or ISendingStep))
@@ -323,7 +323,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
                 mention.Node != step
                 || mention.Path.StartsWith($"outcomes[{sent.Done.Outcome}]", StringComparison.Ordinal)
             );
-        return ofNodes.Concat(Mentions.ListInSpans(Definition));
+        return nodeMentions.Concat(Mentions.ListInSpans(Definition));
 
         static string? NodeOf(CaseEvent @event) =>
             @event switch
@@ -394,7 +394,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <summary>The check of a finished step as it was applied: it has also passed if its limit was still empty.</summary>
     private Condition? AppliedCheck(Mention mention) =>
         mention.Node is { } node && State.Visits.ContainsKey(node) && Definition.Nodes[node] is HumanStep step
-            ? step.Checks.FirstOrDefault(check => mention.Path == $"checks[{check.Id}].that")?.Applied
+            ? step.Checks.FirstOrDefault(check => mention.Path == $"checks[{check.Id}].that")?.EffectiveCondition
             : null;
 
     /// <summary>Formats a value for comparison. Elected people are compared by id and by the columns that the workflow reads.</summary>
@@ -422,7 +422,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var values = Run.ValuesOnDayOf(StepDay.AddTo(step, Definition), visit.Data, visit.Outcome);
         return step
             .Effects.Where(effect => effect.On is null || effect.On == visit.Outcome)
-            .SelectMany(effect => RegisterEffects.Rows(effect, values, id))
+            .SelectMany(effect => RegisterEffects.ExpandPerRow(effect, values, id))
             .Where(row => row.Effect.When?.Holds(row.Values) != false)
             .Select(row => Run.Effects.Read(row.Effect, row.Values))
             .OfType<RegisterEffect>()

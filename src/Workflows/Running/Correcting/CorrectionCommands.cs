@@ -8,12 +8,12 @@ namespace Procedures.Running;
 public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) : Command
 {
     /// <summary>The code of the refusal of a correction that would change an outcome, or what has followed.</summary>
-    public const string Decides = "correction-decides";
+    public const string ChangesOutcomeCode = "correction-decides";
 
     /// <summary>
     /// The refusal when a meeting is corrected while the count of one of its votes still waits for confirmation.
     /// </summary>
-    public static readonly Refusal Unconfirmed = new(
+    public static readonly Refusal ResultUnconfirmed = new(
         Refusal.StaleVersion.Code,
         "Kết quả của hồ sơ đó đang chờ xác nhận; xác nhận xong mới sửa được.",
         "Its result is waiting to be confirmed. Make the correction after that."
@@ -52,7 +52,7 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     /// <summary>For a dry run only: the form is read and checked, but its effects on later steps are not.</summary>
     public bool IsPreview { get; init; }
 
-    public override bool FitsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
 }
 
 /// <summary>A meeting's form before and after a change, for one of its votes.</summary>
@@ -64,7 +64,7 @@ public sealed record MeetingChange(JsonElement? Before, JsonElement After, int P
 /// <summary>The officer above agrees to the proposed correction of a step, or declines it with a reason.</summary>
 public sealed record AnswerCorrection(string Step, bool Agrees, string? Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
 }
 
 /// <summary>Issues a paper that corrects the wording of an issued one. Both stay readable.</summary>
@@ -77,5 +77,5 @@ public sealed record CorrectPaper(string Code, string Number, string? Wrong, str
     /// <summary>The paper's date. Null: the latest paper with this number is meant.</summary>
     public DateOnly? Date { get; init; }
 
-    public override bool FitsIn(CaseState seen) => seen.Papers.Any(paper => paper.Is(Code, Number, Date));
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Papers.Any(paper => paper.Matches(Code, Number, Date));
 }

@@ -23,10 +23,10 @@ public sealed class CorrectionRights(
 )
 {
     /// <summary>The id of the rule value that says for how long the author may correct without approval.</summary>
-    public const string AuthorRule = "correction.by-author";
+    public const string AuthorRuleId = "correction.by-author";
 
     /// <summary>The code of the refusal for a step without a valid form.</summary>
-    public const string CannotCorrect = "cannot-correct";
+    public const string CannotCorrectCode = "cannot-correct";
 
     /// <summary>The steps that the person may correct or propose to correct, in the order in which they were done.</summary>
     public IEnumerable<string> Correctable =>
@@ -62,7 +62,7 @@ public sealed class CorrectionRights(
         };
 
     /// <summary>Returns the form that was sent at a step, with its corrections; null if the step has no valid form.</summary>
-    public SentForm? SentAt(string step)
+    public SentForm? FindSentForm(string step)
     {
         if (@case.Visits.GetValueOrDefault(step) is not { Lapsed: false } visit)
             return null;
@@ -87,7 +87,7 @@ public sealed class CorrectionRights(
     }
 
     /// <summary>Whether the person has sent the step or done it on paper, holds the post of its author, or is an officer above.</summary>
-    public bool AnswersFor(SentForm sent) =>
+    public bool IsResponsibleFor(SentForm sent) =>
         person != @case.Subject.Person
         && (
             IsAuthor(sent)
@@ -100,7 +100,7 @@ public sealed class CorrectionRights(
     {
         if (RefusalToAnybody(step) is { } refusal)
             return refusal;
-        return AnswersFor(SentAt(step)!)
+        return IsResponsibleFor(FindSentForm(step)!)
             ? null
             : new(
                 Refusal.NotAllowed.Code,
@@ -114,11 +114,11 @@ public sealed class CorrectionRights(
     {
         if (
             definition.Nodes.GetValueOrDefault(step) is not HumanStep humanStep
-            || SentAt(step) is not { } sent
+            || FindSentForm(step) is not { } sent
             || !IsCorrectable(humanStep, sent)
         )
             return new(
-                CannotCorrect,
+                CannotCorrectCode,
                 "Bước này không có nội dung đính chính được.",
                 "This step has nothing that can be corrected."
             );
@@ -147,7 +147,7 @@ public sealed class CorrectionRights(
             IsTyped(field)
             && !step.Uncorrectable.Contains(field.Id)
             && (field.Id != PaperConfirmation.Id || Value.TextAt(sent.Data, field.Id) is not null)
-            && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome
+            && (step.OnlyOutcomeAskingFor(field) ?? sent.Done.Outcome) == sent.Done.Outcome
         );
 
     /// <summary>

@@ -22,18 +22,18 @@ internal sealed class Corrections(Run run) : RunPart(run)
     private CorrectionRights Rights =>
         new(State, Facts.History(), Definition, Facts.Organisations, By.Person ?? default, Today);
 
-    internal SentForm? SentAt(string step) => Rights.SentAt(step);
+    internal SentForm? FindSentForm(string step) => Rights.FindSentForm(step);
 
     internal Decision Correct(CorrectStep correct)
     {
-        RefuseOwnAttendance(correct);
+        RefuseAttendanceChangeOnVote(correct);
         if (correct.Reopens)
             return Reopen(correct);
         var rights = Rights;
         if (rights.RefusalToCorrect(correct.Step) is { } refusal)
             return Decision.Refuse(refusal);
-        var sent = rights.SentAt(correct.Step)!;
-        var typed = Run.CorrectionCheck.WithAttendees(sent, FormFields.Over(sent.Data, correct.Data), followed: null);
+        var sent = rights.FindSentForm(correct.Step)!;
+        var typed = Run.CorrectionCheck.WithAttendees(sent, FormFields.Overlay(sent.Data, correct.Data), followed: null);
         if (correct.IsPreview)
         {
             Emit(
@@ -41,7 +41,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
                     correct.Step,
                     sent.Entry.Number,
                     sent.Data,
-                    Run.CorrectionCheck.Read(sent, typed).Data,
+                    Run.CorrectionCheck.ReadCorrectedForm(sent, typed).Data,
                     ""
                 )
             );
@@ -67,18 +67,18 @@ internal sealed class Corrections(Run run) : RunPart(run)
     /// Corrects a step to match another record of its meeting. Whoever gives the command may be the subject of this
     /// case.
     /// </summary>
-    internal Decision Follow(CorrectStep follow)
+    internal Decision ApplyFollowUp(CorrectStep follow)
     {
         if (State.WorkItems.Values.Any(item => item.Step == follow.Step && Sitting.UnconfirmedAt(item) is not null))
-            return Decision.Refuse(CorrectStep.Unconfirmed);
+            return Decision.Refuse(CorrectStep.ResultUnconfirmed);
         if (Rights.RefusalToAnybody(follow.Step) is { } refusal)
             return Decision.Refuse(refusal);
-        var sent = SentAt(follow.Step)!;
+        var sent = FindSentForm(follow.Step)!;
         var values = follow.Meeting is { } change
-            ? Run.CorrectionCheck.FollowingMeeting(sent, change, follow.Data)
+            ? Run.CorrectionCheck.FieldsChangedByMeeting(sent, change, follow.Data)
             : follow.Data;
-        var typed = FormFields.Over(sent.Data, values);
-        var changed = FormFields.Differing(sent.Data, typed);
+        var typed = FormFields.Overlay(sent.Data, values);
+        var changed = FormFields.FindDifferingIds(sent.Data, typed);
         if (changed.Length == 0)
             return Accept(Nothing);
         if (follow.SameDayMeeting is { } meeting)
@@ -91,7 +91,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
     }
 
     /// <summary>A vote at a meeting has no attendance of its own.</summary>
-    private void RefuseOwnAttendance(CorrectStep correct)
+    private void RefuseAttendanceChangeOnVote(CorrectStep correct)
     {
         if (
             Definition.Nodes.GetValueOrDefault(correct.Step) is not HumanStep step
@@ -99,7 +99,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
         )
             return;
         var recorded = State.Visits[step.Id].Data;
-        var changed = FormFields.Differing(recorded, FormFields.Over(recorded, correct.Data));
+        var changed = FormFields.FindDifferingIds(recorded, FormFields.Overlay(recorded, correct.Data));
         if (changed.Intersect(SittingFields.FromRoll).FirstOrDefault() is { } field)
             throw new RefusedException(Refusal.ForField(field, "invalid", SittingVotes.BelongsToMeeting(meeting)));
     }
@@ -118,15 +118,15 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var refusal = Run.Undoing.Rights.RefusalToReopen(correct.Step);
         if (refusal is not null && refusal.Code != Refusal.NotAllowed.Code)
             return Decision.Refuse(refusal);
-        var sent = rights.SentAt(correct.Step);
-        RefuseUnless(sent is not null && (refusal is null || rights.AnswersFor(sent)), Refusal.NotAllowed);
+        var sent = rights.FindSentForm(correct.Step);
+        RefuseUnless(sent is not null && (refusal is null || rights.IsResponsibleFor(sent)), Refusal.NotAllowed);
         RequireReason(correct.Reason);
 
         var hasValues = correct.Data.ValueKind == JsonValueKind.Object && correct.Data.GetPropertyCount() > 0;
         if (hasValues && rights.RefusalToCorrect(correct.Step) is { } uncorrectable)
             return Decision.Refuse(uncorrectable);
         var (data, _, changedIds) = hasValues
-            ? Run.CorrectionCheck.Read(sent!, FormFields.Over(sent!.Data, correct.Data))
+            ? Run.CorrectionCheck.ReadCorrectedForm(sent!, FormFields.Overlay(sent!.Data, correct.Data))
             : (sent!.Data, null, []);
         // the rest of the form stays out of a proposal, because it may belong to a secret outcome
         var before = FormFields.Build(sent.Data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
@@ -168,7 +168,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
 
         var requested = proposal!.Correction;
         var isPossible = proposal.Reopens || rights.RefusalToCorrect(answer.Step) is null;
-        var sent = isPossible ? rights.SentAt(answer.Step) : null;
+        var sent = isPossible ? rights.FindSentForm(answer.Step) : null;
         RefuseUnless(sent?.Entry.Number == requested.Entry, Outdated);
         if (proposal.Reopens)
         {
@@ -196,7 +196,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
 
     internal Decision CorrectPaper(CorrectPaper correct)
     {
-        var paper = State.Papers.LastOrDefault(issued => issued.Is(correct.Code, correct.Number, correct.Date));
+        var paper = State.Papers.LastOrDefault(issued => issued.Matches(correct.Code, correct.Number, correct.Date));
         RefuseUnless(paper is not null && Rights.MayCorrect(paper), Refusal.NotAllowed);
         var errors = new Errors([]);
         if (correct.Wrong.TrimOrNull() is null)
@@ -205,7 +205,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
             errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Enter the correct text."));
         if (correct.Reason.TrimOrNull() is null)
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
-        if (SameCorrection(paper!, correct) is { Number: var earlier })
+        if (FindSameCorrection(paper!, correct) is { Number: var earlier })
             errors.Add(
                 "wrong",
                 new(
@@ -217,7 +217,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var series = Run.EventsSince(1).OfType<PaperIssued>().Last(issued => issued.Paper == paper).Series;
         var book = Facts.BookOn(paper!.Issuer, series, Today);
         var given = correct.GivenNumber is { } typed ? new GivenNumber(typed, Today) : null;
-        if (given?.ErrorIn(book, Facts) is { } numberError)
+        if (given?.FindErrorIn(book, Facts) is { } numberError)
             errors.Add("number", numberError);
         RefuseOn(errors);
 
@@ -251,7 +251,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
     /// The correcting paper that has already corrected these words. Null: there is none, or a later one has changed
     /// them back.
     /// </summary>
-    private IssuedPaper? SameCorrection(IssuedPaper paper, CorrectPaper correct)
+    private IssuedPaper? FindSameCorrection(IssuedPaper paper, CorrectPaper correct)
     {
         var issuedSince = Run.EventsSince(1).OfType<PaperIssued>().Reverse().TakeWhile(issued => issued.Paper != paper);
         var wrong = correct.Wrong.TrimOrNull();
@@ -268,7 +268,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
 
     private DateOnly LastDayOfAuthor(SentForm sent)
     {
-        var time = Facts.Rules.GetValue(CorrectionRights.AuthorRule, Today, Facts.Province).Duration.Duration;
+        var time = Facts.Rules.GetValue(CorrectionRights.AuthorRuleId, Today, Facts.Province).Duration.Duration;
         return DeadlineArithmetic.Due(sent.Entry.At.Day, time, Calendar);
     }
 

@@ -6,7 +6,7 @@ namespace Procedures.Running;
 public static class FormFields
 {
     /// <summary>The ids of the fields in which two forms differ.</summary>
-    public static string[] Differing(JsonElement before, JsonElement after) =>
+    public static string[] FindDifferingIds(JsonElement before, JsonElement after) =>
         [
             .. before
                 .EnumerateObject()
@@ -17,7 +17,7 @@ public static class FormFields
         ];
 
     /// <summary>A form with some of its fields replaced. A null empties a field.</summary>
-    public static JsonElement Over(JsonElement form, JsonElement given) =>
+    public static JsonElement Overlay(JsonElement form, JsonElement given) =>
         given.ValueKind == JsonValueKind.Object ? Build([.. form.EnumerateObject(), .. given.EnumerateObject()]) : form;
 
     /// <summary>A form of these fields. Of two with the same id the later one counts, and a null empties the field.</summary>

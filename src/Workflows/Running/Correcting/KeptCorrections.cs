@@ -37,10 +37,10 @@ public sealed class KeptCorrections
     public IEnumerable<string> Steps => entries.Select(entry => CorrectionIn(entry).Step).Distinct();
 
     /// <summary>Whether an entry holds a correction that stays.</summary>
-    public bool Include(int entry) =>
+    public bool Contains(int entry) =>
         entries.Exists(kept => kept.Number == entry) || papers.Exists(kept => kept.Entry.Number == entry);
 
-    internal bool Include(IssuedPaper paper) =>
+    internal bool Contains(IssuedPaper paper) =>
         papers.Exists(kept => kept.Issued.Paper == paper with { Lapsed = false });
 
     /// <summary>Returns an earlier state with the corrections of its steps.</summary>

@@ -13,15 +13,15 @@ public static class SubjectCorrections
     /// Returns the effect that corrects a wrong one; null if more than personal details, the mentor or the member
     /// record differ.
     /// </summary>
-    internal static MemberEffect? Replacing(MemberEffect wrong, MemberEffect right) =>
+    internal static MemberEffect? FindCorrectingEffect(MemberEffect wrong, MemberEffect right) =>
         (wrong, right) switch
         {
             _ when (wrong.Of ?? right.Of) is not null => null,
             (PersonBecameApplicant original, PersonBecameApplicant corrected)
                 when original.Cell == corrected.Cell && original.From == corrected.From => DetailsOf(corrected)
-                .Without(DetailsOf(original)),
+                .OnlyChangedFrom(DetailsOf(original)),
             (MovedIn original, MovedIn corrected) when WithoutDetails(original) == WithoutDetails(corrected) =>
-                DetailsOf(corrected).Without(DetailsOf(original)),
+                DetailsOf(corrected).OnlyChangedFrom(DetailsOf(original)),
             // the correct mentor replaces the wrong one from the earlier date
             (HelperAssigned original, HelperAssigned corrected) => corrected with
             {

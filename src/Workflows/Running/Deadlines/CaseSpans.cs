@@ -40,7 +40,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
             Explanation = new($"Ngày {start.Print()}", $"On {start.Print()}"),
         };
         if (fixedDay is null)
-            deadline = Run.Counting.Count(
+            deadline = Run.Counting.ComputeDueDate(
                 deadline with
                 {
                     Length = Run.Counting.RuleOn(span.Rule!, start).Duration.Duration,
@@ -53,7 +53,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
         // if the due date and the schedule are unchanged, no reminder is sent twice or skipped
         deadline =
             running is { RestingWith: null } && running.Due == deadline.Due && running.Plan.IsSameAs(deadline.Plan)
-                ? Run.Counting.Schedule(deadline with { Sent = running.Sent })
+                ? Run.Counting.ScheduleNextTimer(deadline with { Sent = running.Sent })
                 : Run.Counting.RestartReminders(deadline);
         Emit(new DeadlineChanged(deadline, running is null ? "started" : "restarted", null));
     }

@@ -34,7 +34,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     /// </summary>
     private void Reschedule(Deadline deadline)
     {
-        var scheduled = Run.Counting.Schedule(deadline);
+        var scheduled = Run.Counting.ScheduleNextTimer(deadline);
         if (Run.Events.Count > 0 || scheduled.Next == deadline.Next)
             return;
         Emit(new DeadlineChanged(scheduled, "kept", null));
@@ -42,7 +42,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     }
 
     /// <summary>Ends a deadline that needs a value which cannot be computed, and parks its token for an administrator.</summary>
-    internal Decision GiveUp(TimePassed passed, EndlessValueException fault)
+    internal Decision CancelAndPark(TimePassed passed, EndlessValueException fault)
     {
         var deadline = State.Deadlines[passed.Deadline];
         var item = State.WorkItemOf(deadline);
@@ -77,7 +77,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
             if (automaticSpan.Until.IsEmpty)
                 Emit(new DeadlineEnded(deadline.Id, deadline.Of, deadline.Due, 0, null));
             else
-                Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "reached", null));
+                Emit(new DeadlineChanged(Run.Counting.ScheduleNextTimer(deadline with { Passed = true }), "reached", null));
             return;
         }
         if (
@@ -88,14 +88,14 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
             Run.Systems.EndWithoutAnswer(State.WorkItems[itemId], step);
             return;
         }
-        Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "passed", null));
+        Emit(new DeadlineChanged(Run.Counting.ScheduleNextTimer(deadline with { Passed = true }), "passed", null));
         if (deadline.WorkItem is not { } item || !State.WorkItems.TryGetValue(item, out var host))
             return;
         foreach (var line in Definition.Map.From(host.Step, HumanStep.Overdue))
             Run.Place(line.To, State.Tokens[host.Token].Scope, host.Step, host.Step, host.Id);
     }
 
-    internal void Await(Token token, WaitStep wait)
+    internal void StartWait(Token token, WaitStep wait)
     {
         if (wait.Until.Evaluate(Values()).Day is not { } day)
         {

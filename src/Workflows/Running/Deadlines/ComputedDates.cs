@@ -34,25 +34,25 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     {
         if (deadline.Length is null || step.Deadline?.StartFor(Values()) is not { } start || start == deadline.Start)
             return null;
-        var counted = Run.Counting.Count(deadline with { Start = start });
+        var counted = Run.Counting.ComputeDueDate(deadline with { Start = start });
         var moved = Run.Counting.ExtendIfOverdueOnArrival(counted with { OriginalDue = counted.Due });
         return Run.Counting.RestartReminders(moved);
     }
 
     /// <param name="head">the first segment of the paths that have changed: an event's id, or "campaign"</param>
-    internal void FollowData(string head, string reason)
+    internal void RecomputeAfterDataChange(string head, string reason)
     {
         var running = State.Deadlines.Values.Where(timer =>
             timer is { Reminder: null, RestingWith: null, Length: null }
         );
         foreach (var deadline in running)
         {
-            if (FormulaOf(deadline) is not { } formula || !DayFormulas.Reads(Definition, formula, head))
+            if (FormulaOf(deadline) is not { } formula || !DayFormulas.ReadsPathUnder(Definition, formula, head))
                 continue;
             if (formula.Evaluate(Values()).Day is { } day && day != deadline.Due)
                 Emit(
                     new DeadlineChanged(
-                        Moved(deadline, day) with
+                        MoveTo(deadline, day) with
                         {
                             OriginalDue = deadline.OriginalDue,
                         },
@@ -64,7 +64,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     }
 
     /// <summary>Recomputes the timers in the order of their creation, because a formula may read an earlier one.</summary>
-    internal void FollowCalendar(string reason)
+    internal void RecomputeAfterCalendarChange(string reason)
     {
         foreach (var timer in State.Deadlines.Values.Where(timer => timer.Length is null).OrderBy(timer => timer.Id))
         {
@@ -73,7 +73,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
             if (timer.Reminder is null)
                 Recount(timer, reason);
             else if (DayOfReminder(timer) is { } day)
-                Run.Reminders.Move(timer, NotIntoPast(timer, day));
+                Run.Reminders.Move(timer, ClampToEarliestDay(timer, day));
         }
     }
 
@@ -84,15 +84,15 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
             return;
         if (DayOf(formula!, deadline) is not { } counted)
             return;
-        var day = deadline.IsWait ? NotIntoPast(deadline, counted) : counted;
+        var day = deadline.IsWait ? ClampToEarliestDay(deadline, counted) : counted;
         if (day == deadline.Due)
             return;
-        var recounted = Moved(deadline, day) with
+        var recounted = MoveTo(deadline, day) with
         {
             Passed = deadline.Passed && day < Today,
             RestingWith = deadline.RestingWith + Calendar.WorkingDaysBetween(deadline.Due, day),
         };
-        Emit(new DeadlineChanged(Run.Counting.Schedule(recounted), "recounted", reason));
+        Emit(new DeadlineChanged(Run.Counting.ScheduleNextTimer(recounted), "recounted", reason));
     }
 
     /// <summary>Whether the deadline was extended, by a person or because it had passed before the task was assigned.</summary>
@@ -100,7 +100,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         deadline.Extensions > 0 || deadline.Due != deadline.OriginalDue && deadline.Start > deadline.OriginalDue;
 
     /// <summary>A timer that completes work automatically is brought forward to tomorrow at most.</summary>
-    private DateOnly NotIntoPast(Deadline timer, DateOnly day)
+    private DateOnly ClampToEarliestDay(Deadline timer, DateOnly day)
     {
         var earliest = timer.Due > Today ? Today.AddDays(1) : timer.Due;
         return day < earliest ? earliest : day;
@@ -117,7 +117,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         return followsCalendar ? formulas.Min(formula => DayOf(formula, timer)) : null;
     }
 
-    private Deadline Moved(Deadline deadline, DateOnly day)
+    private Deadline MoveTo(Deadline deadline, DateOnly day)
     {
         var moved = DeadlineCounting.WithFixedDate(deadline, day);
         if (deadline.IsWait)
@@ -128,7 +128,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     /// <summary>Computes the formula as of the day on which its timer began, so that "today plus five" does not drift.</summary>
     private DateOnly? DayOf(Term formula, Deadline timer)
     {
-        var values = new CaseValues(Run, null, null, State.EventDate, []) { Begun = (timer.Of, BegunOn(timer)) };
+        var values = new CaseValues(Run, null, null, State.EventDate, []) { AssumedStart = (timer.Of, BegunOn(timer)) };
         return StepContext.Try(() => formula.Evaluate(values), out _)?.Day;
     }
 

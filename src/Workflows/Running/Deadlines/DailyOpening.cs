@@ -10,7 +10,7 @@ public static class DailyOpening
     /// <summary>
     /// Returns the day from which the procedure is opened for the member; null if the job does not open it, or not for
     /// this member. Uses only the rules and calendar in <paramref name="facts"/>. The host opens the case on the first
-    /// run on or after that day, once per <see cref="Key"/>.
+    /// run on or after that day, once per <see cref="KeyFor"/>.
     /// </summary>
     public static DateOnly? DayFor(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
@@ -23,7 +23,7 @@ public static class DailyOpening
     /// <summary>
     /// Returns the key for which a case is opened only once: the procedure, the person and the values that the definition names.
     /// </summary>
-    public static string Key(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
+    public static string KeyFor(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
         var values = ValuesOf(definition, facts, member, now);
         var once = definition.Start.Daily is { Once.IsDefault: false } daily ? daily.Once : [];

@@ -62,7 +62,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     }
 
     /// <summary>The time of day at which reminders are sent.</summary>
-    internal static readonly TimeSpan Morning = TimeSpan.FromHours(7.5);
+    internal static readonly TimeSpan ReminderTimeOfDay = TimeSpan.FromHours(7.5);
 
     internal Duration? LengthOf(StepDeadline settings, DateOnly start, IValues values) =>
         settings.Rule is { } rule ? RuleOn(rule, start).Duration.Duration : settings.LengthFor(values);
@@ -85,11 +85,11 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         var rule = Facts.Rules.GetValue(id, start, Facts.Province);
         if (rule.Content is not DurationRule { ChosenBy: { } field })
             return Rule(id, start);
-        return Rule(id, State.LatestDay(field) ?? start);
+        return Rule(id, State.LatestDateOf(field) ?? start);
     }
 
     /// <summary>Computes the due date and its explanation from the start, length, extensions and pauses.</summary>
-    internal Deadline Count(Deadline deadline)
+    internal Deadline ComputeDueDate(Deadline deadline)
     {
         if (deadline.Length is not { } length)
             return deadline;
@@ -106,7 +106,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
                 $"{vi}; không tính {deadline.RestedFor} ngày làm việc tạm dừng",
                 $"{en}; excluding {Plural.Format(deadline.RestedFor, "working day")} while suspended"
             );
-        return Schedule(
+        return ScheduleNextTimer(
             deadline with
             {
                 Due = Calendar.AddWorkingDays(explained.Due, deadline.ExtendedBy + deadline.RestedFor),
@@ -125,13 +125,13 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         var mustEscalate =
             deadline is { Statutory: true, Passed: false } && Run.Spans.SpanOf(deadline) is not { ComesByItself: true };
         var skipped = RemindersOf(deadline)
-            .Where(reminder => Now > Instant.StartOf(reminder.On) + Morning)
+            .Where(reminder => Now > Instant.StartOf(reminder.On) + ReminderTimeOfDay)
             .Where(reminder => !mustEscalate || reminder.On <= deadline.LateAfter);
         return deadline with { Sent = [.. skipped.Select(reminder => reminder.Index)] };
     }
 
     /// <summary>With a new due date the reminder schedule starts again.</summary>
-    internal Deadline RestartReminders(Deadline deadline) => Schedule(SkipPastReminders(deadline));
+    internal Deadline RestartReminders(Deadline deadline) => ScheduleNextTimer(SkipPastReminders(deadline));
 
     internal IEnumerable<(int Index, DateOnly On, ScheduledReminder Rung)> RemindersOf(Deadline deadline) =>
         ScheduleOf(deadline)
@@ -144,7 +144,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         ?? (deadline.Ladder is { } preset ? Facts.Rules.GetValue(preset, deadline.Start, Facts.Province).Ladder : null);
 
     /// <summary>Sets the next timer: the next reminder, or the day after the due date. A paused deadline has no timer.</summary>
-    internal Deadline Schedule(Deadline deadline)
+    internal Deadline ScheduleNextTimer(Deadline deadline)
     {
         if (deadline.RestingWith is not null)
             return deadline with { Next = null };
@@ -152,7 +152,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             return deadline with { Next = Instant.StartOf(deadline.Due) };
         var moments = RemindersOf(deadline)
             .Where(reminder => !deadline.Sent.Contains(reminder.Index))
-            .Select(reminder => Instant.StartOf(reminder.On) + Morning);
+            .Select(reminder => Instant.StartOf(reminder.On) + ReminderTimeOfDay);
         if (!deadline.Passed)
             moments = moments.Append(Instant.StartOf(deadline.LateAfter.AddDays(1)));
         return deadline with { Next = moments.Order().Cast<Instant?>().FirstOrDefault() };
@@ -174,7 +174,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     {
         var resumed = deadline with { RestingWith = null, AwaitsSupplement = false, KeepsItsDay = false };
         if (deadline.Length is null)
-            return Schedule(resumed);
+            return ScheduleNextTimer(resumed);
         // days of the pause before the deadline's start are not added
         var from = since < deadline.Start ? deadline.Start : since;
         var pausedDays =
@@ -184,7 +184,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         var excusedUntil = deadline.ExcusedUntil is { } former
             ? Calendar.AddWorkingDays(former, pausedDays)
             : (DateOnly?)null;
-        var counted = Count(resumed with { RestedFor = deadline.RestedFor + pausedDays, ExcusedUntil = excusedUntil });
+        var counted = ComputeDueDate(resumed with { RestedFor = deadline.RestedFor + pausedDays, ExcusedUntil = excusedUntil });
         return counted.Due == deadline.Due ? counted : RestartReminders(counted);
     }
 }

@@ -21,8 +21,8 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         );
         foreach (var reminder in obsolete)
             Run.Deadlines.Cancel(reminder);
-        if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var own))
-            MigrateDeadline(own, step, change.Reason);
+        if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var itemDeadline))
+            MigrateDeadline(itemDeadline, step, change.Reason);
         else
             Run.Deadlines.StartFor(item.Id, step);
     }
@@ -39,14 +39,14 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
             return;
         }
         var values = Values();
-        if (step.Part(State.WorkItemOf(deadline)?.Part)?.Due is { } ofPart)
-            settings = settings with { Rule = null, From = null, Due = ofPart };
+        if (step.Part(State.WorkItemOf(deadline)?.Part)?.Due is { } partDue)
+            settings = settings with { Rule = null, From = null, Due = partDue };
         var start = settings.StartFor(values) ?? deadline.Start;
         var length = settings is { Rule: null, Due: null } ? settings.LengthFor(values) : null;
         if (settings is { Rule: null, Due: null } && length is null)
             Run.Deadlines.Cancel(deadline);
         else
-            Change(
+            RecountForVersion(
                 deadline with
                 {
                     Of = step.Id,
@@ -69,7 +69,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         foreach (var running in State.Deadlines.Values.Where(deadline => deadline is { IsSpan: true, Reminder: null }))
         {
             if (Definition.Spans.FirstOrDefault(span => span.Id == running.Of) is { } newSpan)
-                Change(
+                RecountForVersion(
                     running with
                     {
                         Statutory = newSpan.Statutory,
@@ -100,15 +100,15 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         return span.Until.All(step => !State.Visits.TryGetValue(step, out var end) || end.Number < start.Number);
     }
 
-    /// <param name="ownLength">the length that the workflow gives in place of a rule</param>
-    private void Change(
+    /// <param name="workflowLength">the length that the workflow gives in place of a rule</param>
+    private void RecountForVersion(
         Deadline next,
         Deadline previous,
         string? rule,
         DateOnly? fixedDay,
         DateOnly start,
         string reason,
-        Duration? ownLength = null
+        Duration? workflowLength = null
     )
     {
         if (fixedDay is { } day)
@@ -127,27 +127,27 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     Explanation = new($"Hạn cố định {day.Print()}", $"Fixed date: {day.Print()}"),
                 };
         }
-        else if (ownLength is not null || rule is not null)
+        else if (workflowLength is not null || rule is not null)
         {
-            var length = ownLength ?? Run.Counting.RuleOn(rule!, start).Duration.Duration;
-            var usual = previous.Rule is { } before
+            var length = workflowLength ?? Run.Counting.RuleOn(rule!, start).Duration.Duration;
+            var previousRuleLength = previous.Rule is { } before
                 ? Run.Counting.RuleOn(before, previous.Start).Duration.Duration
                 : previous.Length;
             next = next with { Rule = rule };
-            if (previous.Length == usual)
-                next = Run.Counting.Count(next with { Start = start, Length = length });
+            if (previous.Length == previousRuleLength)
+                next = Run.Counting.ComputeDueDate(next with { Start = start, Length = length });
             // A stored length may already be shortened by pauses, so only the difference between the old and new rule is added.
             else if (
                 previous.Length is { } storedLength
-                && usual is { Unit: DeadlineUnit.WorkingDays }
+                && previousRuleLength is { Unit: DeadlineUnit.WorkingDays }
                 && length.Unit == DeadlineUnit.WorkingDays
             )
-                next = Run.Counting.Count(
+                next = Run.Counting.ComputeDueDate(
                     next with
                     {
                         Length = storedLength with
                         {
-                            Amount = Math.Max(1, storedLength.Amount + length.Amount - usual.Amount),
+                            Amount = Math.Max(1, storedLength.Amount + length.Amount - previousRuleLength.Amount),
                         },
                     }
                 );
@@ -165,7 +165,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         var keepsSent = next.Plan.IsSameAs(previous.Plan) && (next.Due == previous.Due || next.RestingWith is not null);
         Emit(
             new DeadlineChanged(
-                keepsSent ? Run.Counting.Schedule(next) : Run.Counting.RestartReminders(next),
+                keepsSent ? Run.Counting.ScheduleNextTimer(next) : Run.Counting.RestartReminders(next),
                 "migrated",
                 reason
             )
@@ -201,13 +201,13 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
 
     /// <summary>Sends one email to the assignees when the due date changed although nobody acted in the case.</summary>
     /// <param name="readers">set if the new version was undone; only these people have read about its due date</param>
-    internal void NotifyHandlers(Deadline deadline, DateOnly previousDue, ImmutableHashSet<PersonId>? readers = null)
+    internal void NotifyAssignees(Deadline deadline, DateOnly previousDue, ImmutableHashSet<PersonId>? readers = null)
     {
         var item = State.WorkItemOf(deadline);
         var span = Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of);
         var handlers = item is null ? Run.Routing.Assignees(span?.Who ?? []) : DeadlineReminders.AssigneesOf(item);
         var name = span?.Name ?? Definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
-        var to = Recipient.Handlers(handlers.Where(assignee => readers?.Contains(assignee.Person) != false));
+        var to = Recipient.FromAssigneesAsHandlers(handlers.Where(assignee => readers?.Contains(assignee.Person) != false));
         if (to.IsEmpty)
             return;
         if (readers is null)

@@ -17,7 +17,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         var due = Run
             .Counting.RemindersOf(deadline)
             .Where(row => !deadline.Sent.Contains(row.Index))
-            .Where(row => Now >= Instant.StartOf(row.On) + DeadlineCounting.Morning)
+            .Where(row => Now >= Instant.StartOf(row.On) + DeadlineCounting.ReminderTimeOfDay)
             .Select(row => ReminderOf(deadline, row.Index, row.On, row.Rung))
             .ToArray();
         foreach (var (index, reminder) in due.Index())
@@ -32,14 +32,14 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
 
     private Reminded ReminderOf(Deadline deadline, int index, DateOnly on, ScheduledReminder row)
     {
-        var afterSending = Run.Counting.Schedule(
+        var afterSending = Run.Counting.ScheduleNextTimer(
             deadline with
             {
                 Sent = deadline.Sent.Union(Enumerable.Range(0, index + 1)),
             }
         );
         var daysLeft = Calendar.WorkingDaysBetween(Today, deadline.Due);
-        var recipients = Recipients(deadline, row);
+        var recipients = FindRecipients(deadline, row);
         var isDesigned = deadline.Plan.Designed is not null;
         return new Reminded(deadline.Id, deadline.Of, index, on, deadline.Due, daysLeft, recipients, afterSending.Next)
         {
@@ -65,11 +65,11 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
 
     private bool IsSecret(string? step) => step is not null && Definition.SecretStepsIn(State).Contains(step);
 
-    private ImmutableArray<Recipient> Recipients(Deadline deadline, ScheduledReminder row)
+    private ImmutableArray<Recipient> FindRecipients(Deadline deadline, ScheduledReminder row)
     {
-        var assignees = WorkUnder(deadline).SelectMany(AssigneesOf).ToArray();
+        var assignees = OpenWorkCoveredBy(deadline).SelectMany(AssigneesOf).ToArray();
         var responsible = (Run.Spans.SpanOf(deadline)?.Who ?? [])
-            .SelectMany(who => OrNobody(() => Run.Routing.Addressees(who, null, IsRestricted(deadline))))
+            .SelectMany(who => FindOrEmpty(() => Run.Routing.Addressees(who, null, IsRestricted(deadline))))
             .ToArray();
         // a span escalates from the unit that is responsible for it, not from the current assignee's
         var units = (responsible.Length > 0 ? responsible : assignees)
@@ -79,7 +79,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
 
         var recipients =
             from to in row.To
-            from person in OrNobody(() => PeopleNamed(to))
+            from person in FindOrEmpty(() => PeopleNamed(to))
             select new Recipient(person.Person, person.Name, to);
         return [.. recipients.DistinctBy(recipient => recipient.Person)];
 
@@ -87,7 +87,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
             to.Split('@') switch
             {
                 [ScheduledReminder.Handler] => responsible.Concat(assignees),
-                [ScheduledReminder.Head] => units.SelectMany(unit => Heads(unit)),
+                [ScheduledReminder.Head] => units.SelectMany(unit => HeadsOf(unit)),
                 [var role, var place] => PostHolders(role, place, units.Length > 0 ? units[0] : null),
                 _ => Run.Routing.Addressees(
                     new Who(null, null, CasePersonPath(to), null),
@@ -98,14 +98,14 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
     }
 
     /// <summary>If the rules cannot name one recipient, the others are still reminded.</summary>
-    private static Assignee[] OrNobody(Func<IEnumerable<Assignee>> find) =>
+    private static Assignee[] FindOrEmpty(Func<IEnumerable<Assignee>> find) =>
         StepContext.Try(() => find().ToArray(), out _) ?? [];
 
     /// <summary>
     /// The open work that a deadline waits for. The history names who was reminded, so a span that is not secret leaves
     /// out secret steps. A secret span leaves out the other steps, whose assignees must not learn of it.
     /// </summary>
-    private IEnumerable<WorkItem> WorkUnder(Deadline deadline)
+    private IEnumerable<WorkItem> OpenWorkCoveredBy(Deadline deadline)
     {
         var open = State.WorkItems.Values;
         if (Run.Spans.SpanOf(deadline) is not { } span)
@@ -119,7 +119,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
     private ImmutableArray<Assignee> PostHolders(string role, string place, OrganisationId? unit) =>
         Run.Routing.PlaceOfPost(role, place, unit, before: null) is { } at ? Run.Routing.Holders(role, at) : [];
 
-    private ImmutableArray<Assignee> Heads(OrganisationId unit)
+    private ImmutableArray<Assignee> HeadsOf(OrganisationId unit)
     {
         var isCell = OrganisationTypes.IsCell(Facts.Organisations.TypeAt(unit, Today));
         return Run.Routing.Holders(isCell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit);

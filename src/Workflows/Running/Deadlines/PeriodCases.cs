@@ -10,7 +10,7 @@ namespace Procedures.Running;
 internal sealed class PeriodCases(Run run) : RunPart(run)
 {
     /// <summary>Sets a timer for the day after the last day on which the case may be entered.</summary>
-    internal void AwaitClosing()
+    internal void ScheduleClosing()
     {
         if (State.IsClosed || State.Occasion is not { Closes: { } closes } occasion)
             return;
@@ -46,10 +46,10 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             return;
         var lackedQuorum = State.Visits.Values.Any(visit => !visit.Lapsed && visit.Outcome == Outcome.NoMeeting);
         var outcome = lackedQuorum ? Outcome.NoMeeting : PeriodEnds.NoEntry;
-        Run.Finish(IsStillConcerned() ? outcome : PeriodEnds.OutOfScope, withdrawn: false);
+        Run.Finish(IsStillInScope() ? outcome : PeriodEnds.OutOfScope, withdrawn: false);
     }
 
-    private bool IsStillConcerned() =>
+    private bool IsStillInScope() =>
         new OpeningCheck(Definition, Facts, State.Subject, State.Organisation, Now).IsInScope(State.Occasion?.Period);
 
     /// <summary>Whether something was entered: a step with its own event date is done, and the case has moved on from it.</summary>
@@ -98,10 +98,10 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         if (Definition.Start.Openings.FirstOrDefault(candidate => candidate.AlertAfter is not null) is not { } opening)
             return;
         var threshold = Rule(opening.AlertAfter!, Today).Count;
-        var before = CountMissedInARow(Earlier());
+        var missedBefore = CountMissedInARow(EarlierCases());
         if (!IsMissed(outcome))
-            WithdrawAlert(opening, period, before, threshold);
-        else if (before + 1 == threshold)
+            WithdrawAlert(opening, period, missedBefore, threshold);
+        else if (missedBefore + 1 == threshold)
             Alert(
                 opening,
                 PeriodNews.Missed,
@@ -121,15 +121,15 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     /// <summary>
     /// Notifies the alert's recipients that it no longer applies, unless enough other periods in a row are still without an entry.
     /// </summary>
-    /// <param name="before">periods in a row without an entry before this one</param>
-    private void WithdrawAlert(Opening opening, Period period, int before, int threshold)
+    /// <param name="missedBefore">periods in a row without an entry before this one</param>
+    private void WithdrawAlert(Opening opening, Period period, int missedBefore, int threshold)
     {
-        var later = CountMissedInARow(
-            Others(null)
+        var missedAfter = CountMissedInARow(
+            OtherCases(null)
                 .Where(other => string.CompareOrdinal(other.Period, period.Id) > 0)
                 .OrderBy(other => other.Period, StringComparer.Ordinal)
         );
-        if (before + 1 + later < threshold || Math.Max(before, later) >= threshold)
+        if (missedBefore + 1 + missedAfter < threshold || Math.Max(missedBefore, missedAfter) >= threshold)
             return;
         Alert(
             opening,
@@ -152,7 +152,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             .AlertTo.SelectMany(who => Run.Routing.Addressees(who, null))
             .ToLookup(assignee => assignee.How == Holder.OnBehalf);
         // people who act on behalf of a vacant post are notified only if there is no other recipient
-        var to = Recipient.ByPost(holders.Contains(false) ? holders[false] : holders[true]);
+        var to = Recipient.FromAssignees(holders.Contains(false) ? holders[false] : holders[true]);
         if (!to.IsEmpty)
             Emit(new NoticeSent(noticeKind, to, subject, body));
     }
@@ -167,17 +167,17 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             .Count();
 
     /// <summary>The subject's cases of this procedure before this one, the latest first.</summary>
-    internal ImmutableArray<EarlierCase> Earlier() => Others(State.Occasion?.Period?.Id);
+    internal ImmutableArray<EarlierCase> EarlierCases() => OtherCases(State.Occasion?.Period?.Id);
 
-    /// <param name="before">only those of periods before this one</param>
-    internal ImmutableArray<EarlierCase> Others(string? before) =>
+    /// <param name="beforePeriod">only those of periods before this one</param>
+    internal ImmutableArray<EarlierCase> OtherCases(string? beforePeriod) =>
         Facts.EarlierCases(
             new(
                 State.Procedure,
                 State.Subject.Person,
                 State.Subject.Person is null ? Facts.Organisations.PathAt(State.Organisation, Today) : null,
                 State.Id,
-                before
+                beforePeriod
             )
         );
 
@@ -202,7 +202,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         );
         Run.Disturbances.FollowCalendar("Nhập sau");
         Run.Deadlines.SkipMissedReminders();
-        AwaitClosing();
+        ScheduleClosing();
         return Run.Rerouting.RerouteWork(new RerouteWork("Nhập sau") { By = By });
     }
 }

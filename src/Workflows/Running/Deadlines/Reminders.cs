@@ -55,7 +55,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         var moved = timer with
         {
             Due = day,
-            Next = Instant.StartOf(day) + DeadlineCounting.Morning,
+            Next = Instant.StartOf(day) + DeadlineCounting.ReminderTimeOfDay,
             Explanation = ExplanationOf(day),
         };
         Emit(new DeadlineChanged(moved, "kept", null));
@@ -76,7 +76,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
                     Start = Today,
                     Due = day,
                     OriginalDue = day,
-                    Next = Instant.StartOf(day) + DeadlineCounting.Morning,
+                    Next = Instant.StartOf(day) + DeadlineCounting.ReminderTimeOfDay,
                     Explanation = ExplanationOf(day),
                 },
                 "started",
@@ -122,7 +122,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         Emit(
             new NoticeSent(
                 timer.Of,
-                Recipient.Handlers(handlers),
+                Recipient.FromAssigneesAsHandlers(handlers),
                 new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Review suspended case {State.Number}"),
                 new(
                     $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {timer.Due.Print()}.",
@@ -147,7 +147,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         if (row < rows.Length && rows[row] is ObjectValue found)
             values = values.InRow(found);
         var addressees = rowReminder.To.SelectMany(who => Run.Routing.Addressees(who, null, step.Class.IsNeedToKnow()));
-        var to = Recipient.ByPost(addressees);
+        var to = Recipient.FromAssignees(addressees);
         Emit(
             new NoticeSent(
                 item.Step,

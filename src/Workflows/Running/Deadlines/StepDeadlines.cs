@@ -11,8 +11,8 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     {
         if (step.Deadline is not { } settings || TryContinue(item, step))
             return;
-        if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
-            settings = settings with { Rule = null, From = null, Due = ofPart };
+        if (step.Part(State.WorkItems[item].Part)?.Due is { } partDue)
+            settings = settings with { Rule = null, From = null, Due = partDue };
         var values = Values();
         var start = settings.StartFor(values) ?? State.WorkItems[item].OpenedOn;
         var deadline = new Deadline
@@ -41,7 +41,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         {
             if (Run.Counting.LengthOf(settings, start, values) is not { } length)
                 return;
-            deadline = Run.Counting.Count(deadline with { Length = length });
+            deadline = Run.Counting.ComputeDueDate(deadline with { Length = length });
             deadline = deadline with { OriginalDue = deadline.Due };
         }
         deadline = Run.Counting.ExtendIfOverdueOnArrival(Run.Counting.ExtendIfOverdueAtOpening(deadline));
@@ -184,7 +184,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Passed = false,
         };
         Emit(
-            new DeadlineChanged(Run.Counting.RestartReminders(Run.Counting.Count(extended)), "extended", extend.Reason)
+            new DeadlineChanged(Run.Counting.RestartReminders(Run.Counting.ComputeDueDate(extended)), "extended", extend.Reason)
         );
         return Accept(Nothing);
     }
@@ -240,7 +240,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             var followsCalendar = length.Unit == DeadlineUnit.WorkingDays && deadline.RestingWith is null;
             if (length == deadline.Length && !followsCalendar)
                 continue;
-            var counted = Run.Counting.Count(deadline with { Length = length });
+            var counted = Run.Counting.ComputeDueDate(deadline with { Length = length });
             counted = counted with
             {
                 RestingWith = deadline.RestingWith + Calendar.WorkingDaysBetween(deadline.Due, counted.Due),
@@ -257,7 +257,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             else if (length != deadline.Length || counted.Explanation.Vi != deadline.Explanation.Vi)
                 Emit(new DeadlineChanged(counted, "kept", null));
         }
-        Run.ComputedDates.FollowCalendar(reason);
+        Run.ComputedDates.RecomputeAfterCalendarChange(reason);
     }
 
     /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new date.</summary>
@@ -269,8 +269,8 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             )
         )
         {
-            if (Run.Counting.ExtendIfOverdueOnArrival(deadline) is var inTime && inTime.Due != deadline.Due)
-                Emit(new DeadlineChanged(Run.Counting.RestartReminders(inTime), "restarted", reason));
+            if (Run.Counting.ExtendIfOverdueOnArrival(deadline) is var extended && extended.Due != deadline.Due)
+                Emit(new DeadlineChanged(Run.Counting.RestartReminders(extended), "restarted", reason));
         }
     }
 
@@ -290,12 +290,12 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
 
     internal Deadline? OverdueStatutoryDeadline(WorkItem item, HumanStep step)
     {
-        var own = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
+        var stepDeadline = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
         var spans = Definition
             .Spans.Where(span => span.Until.Contains(step.Id) && !span.Watch)
             .Select(span => State.DeadlineOfSpan(span.Id));
         return spans
-            .Prepend(own)
+            .Prepend(stepDeadline)
             .OfType<Deadline>()
             .FirstOrDefault(deadline => deadline.Statutory && deadline.RestingWith is null && IsLate(deadline, Today));
     }

@@ -28,7 +28,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
     public override ImmutableArray<RecordPath> Paths => Original.Paths;
 
     /// <summary>Whether a stored form was entered this way.</summary>
-    public static bool Wrote(JsonElement form) => !Value.GetValue(form, Signer).IsEmpty;
+    public static bool WasUsedFor(JsonElement form) => !Value.GetValue(form, Signer).IsEmpty;
 
     public static OutsideForm Build(HumanStep step, Definition definition)
     {
@@ -44,7 +44,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         // what the province has counted or scored is not on its paper
         HashSet<string> leftOut =
         [
-            .. isCounted ? step.OwnFields.Select(field => field.Id).Where(id => id != eventDate) : [],
+            .. isCounted ? step.KindFields.Select(field => field.Id).Where(id => id != eventDate) : [],
             .. step.Fields.Where(field => field.Scores is not null).Select(field => field.Id),
         ];
         var ownFields = PaperForms
@@ -69,11 +69,11 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             Fields = [.. PaperFields(step, number, date), .. GradeFields(step), .. ownFields],
             Outcomes = [.. OutcomesOf(step)],
             Dossier = isCounted ? [] : step.Dossier,
-            Checks = isCounted ? [] : step.Checks.RemoveAll(check => Reads(check, leftOut, step)),
+            Checks = isCounted ? [] : step.Checks.RemoveAll(check => ReadsAnyField(check, leftOut, step)),
         };
     }
 
-    private static bool Reads(OutcomeCheck check, HashSet<string> fields, HumanStep step) =>
+    private static bool ReadsAnyField(OutcomeCheck check, HashSet<string> fields, HumanStep step) =>
         check
             .That.References.Select(reference => reference.Name)
             .Append(check.Path)
@@ -162,22 +162,22 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             $"From the province’s paper no. {number} of {day.Print()}, signed by {signer}."
         );
         if (!needsGrade || grade is null)
-            return new(chosen.Id, source) { PrintsNothing = true, Brings = Received(context, chosen, number, day) };
+            return new(chosen.Id, source) { PrintsNothing = true, Brings = ReceivedPaperEvents(context, chosen, number, day) };
 
-        var words = new Text(
+        var explanation = new Text(
             $"{grade.Name.Vi.UpperFirst()}. {source.Vi}",
             $"{grade.Name.En.UpperFirst()}. {source.En}"
         );
         var isNone = grade.Id == Grade.None && Outcome(GradedVote.None) is not null;
-        return new(isNone ? GradedVote.None : chosen.Id, words)
+        return new(isNone ? GradedVote.None : chosen.Id, explanation)
         {
             PrintsNothing = true,
-            Record = Settled.Recorded(
+            Record = Settled.SerializeRecord(
                 new
                 {
                     grade = grade.Id,
                     gradeName = grade.Vi,
-                    words = words.Vi,
+                    words = explanation.Vi,
                 }
             ),
         };
@@ -192,7 +192,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
     /// Records the province's paper in place of the one that the step would issue, so that later steps can cite it and
     /// the dossier has it.
     /// </summary>
-    private ImmutableArray<CaseEvent> Received(StepContext context, Outcome chosen, string number, DateOnly day)
+    private ImmutableArray<CaseEvent> ReceivedPaperEvents(StepContext context, Outcome chosen, string number, DateOnly day)
     {
         if (Original.Issues is not { } document || chosen.Id != DocumentStep.Issued)
             return [];

@@ -14,7 +14,7 @@ internal sealed class OutsideSteps(Run run) : RunPart(run)
         if (!IsProvinceOutside || step.IsUnattended)
             return false;
         if (Run.Routing.SeatOf(step) is { } seat)
-            return Facts.Organisations.IsOutside(seat.Organisation, Today);
+            return Facts.Organisations.IsProvinceOutsideSystem(seat.Organisation, Today);
         var acting = Run.Routing.ActingBody(token);
         var before = Run.Routing.HandlerBefore(token);
         var named = step.Who.Where(who => who.When?.Holds(Values()) != false).ToArray();
@@ -29,7 +29,7 @@ internal sealed class OutsideSteps(Run run) : RunPart(run)
     internal bool Includes(Definitions.Who who, OrganisationId? acting, OrganisationId? before) =>
         IsProvinceOutside
         && who is { Person: null, Role: not (null or Roles.Administrator) }
-        && Facts.Organisations.IsOutside(Run.Routing.PlaceOf(who, acting, before), Today);
+        && Facts.Organisations.IsProvinceOutsideSystem(Run.Routing.PlaceOf(who, acting, before), Today);
 
     /// <summary>
     /// Returns the step whose form the task shows: the defined step, or an entry from the province's paper.

@@ -8,7 +8,7 @@ namespace Procedures.Running;
 internal sealed class PaperEntries(Run run) : RunPart(run)
 {
     /// <summary>The path of an error about the person who did the step.</summary>
-    internal const string DoneBy = "paperDoneBy";
+    internal const string DoneByPath = "paperDoneBy";
 
     /// <summary>The right through which the typist acts.</summary>
     private const string AsPaper = "paper";
@@ -57,7 +57,7 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
             where who.Role is not null && who.When?.Holds(Values()) != false
             let place = Run.Routing.PlaceOf(who, Run.Routing.ActingBody(token), Run.Routing.HandlerBefore(token))
             where place is not null
-            from role in tree.Roles.ChainOf(who.Role!).Prepend(who.Role!)
+            from role in tree.Roles.StandInChainOf(who.Role!).Prepend(who.Role!)
             from post in tree.PostAt(place.Value, role, day).Concat(tree.PostAt(place.Value, role, Today))
             where post.Person != Concerned || who.Own
             select new PaperAuthor(post.Person, post.Name, post.Role);
@@ -77,8 +77,8 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
     internal void Check(StepContext context, JsonElement typed, PaperOrigin origin, Errors errors)
     {
         if (AuthorOf(context.Item!, origin, context.On) is null)
-            errors.Add(DoneBy, new("Đề nghị chọn người đã làm bước này.", "Choose who did this step."));
-        foreach (var paper in context.Step.Issues?.Unnumbered(typed) ?? [])
+            errors.Add(DoneByPath, new("Đề nghị chọn người đã làm bước này.", "Choose who did this step."));
+        foreach (var paper in context.Step.Issues?.ListUnnumbered(typed) ?? [])
             errors.Add(paper.Path, new("Đề nghị ghi số có trên bản giấy.", "Enter the number that the paper has."));
         if (!context.Step.IsConfirmed)
             return;
@@ -86,13 +86,13 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
             Value.GetValue(context.Typed, Confirmations.SecondPerson).Whole is { } second
             && second == origin.DoneBy?.Value
         )
-            errors.Add(Confirmations.SecondPerson, Confirmations.OwnCount.Sentence);
+            errors.Add(Confirmations.SecondPerson, Confirmations.CannotConfirmOwnCount.Sentence);
         // the second person confirms what the typist has entered, so the record can name nobody else
-        var isOfAnother = origin.DoneBy != By.Person && !errors.Has(DoneBy);
-        var hasAccount = !Run.Confirmations.IsOnPaper(context.Step, context.Typed);
-        if (isOfAnother && hasAccount && !IsOfficerFor(context.Item!))
+        var wasDoneByAnother = origin.DoneBy != By.Person && !errors.Has(DoneByPath);
+        var secondPersonHasAccount = !Run.Confirmations.IsOnPaper(context.Step, context.Typed);
+        if (wasDoneByAnother && secondPersonHasAccount && !IsOfficerFor(context.Item!))
             errors.Add(
-                DoneBy,
+                DoneByPath,
                 new(
                     "Kết quả biểu quyết do người khác ghi thì người đó hoặc cán bộ tổ chức nhập từ giấy.",
                     "If somebody else recorded this vote, they or an organisation officer must enter it from paper."

@@ -10,7 +10,7 @@ namespace Procedures.Running;
 /// </summary>
 internal static class PaperForms
 {
-    private static readonly Field Day = new(
+    private static readonly Field DayField = new(
         StepDay.FieldId,
         FieldType.Date,
         new("Ngày thực hiện", "Date of this step")
@@ -20,11 +20,11 @@ internal static class PaperForms
     {
         var hasDay = step.EventDate is not null || step.Issues is { Rows: not null, DateField: not null };
         if (!hasDay)
-            step = step with { Fields = [.. step.Fields.Where(field => field.Id != Day.Id), Day], EventDate = Day.Id };
-        var read = NamesReadIn(definition);
-        return step with { Fields = [.. step.Fields.Select(AsAsked)] };
+            step = step with { Fields = [.. step.Fields.Where(field => field.Id != DayField.Id), DayField], EventDate = DayField.Id };
+        var namesRead = NamesReadIn(definition);
+        return step with { Fields = [.. step.Fields.Select(AdaptField)] };
 
-        Field AsAsked(Field field)
+        Field AdaptField(Field field)
         {
             field = WithoutGuess(field, step.Issues?.NumberField);
             if (field.Id == step.EventDate)
@@ -37,17 +37,17 @@ internal static class PaperForms
             field.Type is FieldType.Text or FieldType.LongText
             && !step.Opens
             && field.Id != step.Issues?.NumberField
-            && !read.Contains(field.Id);
+            && !namesRead.Contains(field.Id);
     }
 
     /// <summary>Today's date and the book's next number say nothing about an older paper.</summary>
     private static Field WithoutGuess(Field field, string? numberField)
     {
-        var isOfToday =
+        var dependsOnToday =
             field.Prefill?.References.Any(reference => reference.Name is "today" or "register.nextNumber") == true;
         return field with
         {
-            Prefill = isOfToday && !field.ReadOnly ? null : field.Prefill,
+            Prefill = dependsOnToday && !field.ReadOnly ? null : field.Prefill,
             Help = field.Id == numberField ? new("Như ghi trên bản giấy.", "As on the paper.") : field.Help,
             Fields = [.. field.Fields.Select(column => WithoutGuess(column, numberField))],
         };

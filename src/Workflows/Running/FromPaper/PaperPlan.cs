@@ -10,7 +10,7 @@ namespace Procedures.Running;
 public sealed record PaperEntry(string? Until, JsonElement Forms, bool ArePapersChecked)
 {
     /// <summary>The fields that each form has besides those of its step.</summary>
-    public const string DoneBy = PaperEntries.DoneBy,
+    public const string DoneBy = PaperEntries.DoneByPath,
         Outcome = "paperOutcome";
 
     /// <summary>In place of an outcome: this step of a parallel path was not done yet.</summary>

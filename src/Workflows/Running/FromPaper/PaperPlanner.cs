@@ -20,15 +20,15 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     public PaperPlan Plan(CaseState start)
     {
         var state = start;
-        while (state is not null && steps.All(step => step.Item.Step != entry.Until) && NextIn(state) is { } item)
-            state = Try(state, item);
+        while (state is not null && steps.All(step => step.Item.Step != entry.Until) && NextWorkItem(state) is { } item)
+            state = TryStep(state, item);
         return new([.. steps.Select(WithNotice)], [.. papers.DistinctBy(paper => paper.Code)]);
     }
 
     private Run RunOn(CaseState state) => new(state, definition, facts, by, now);
 
     /// <summary>Follows one parallel path to its end before it begins the next.</summary>
-    private WorkItem? NextIn(CaseState state)
+    private WorkItem? NextWorkItem(CaseState state)
     {
         var waitedBefore = steps.LastOrDefault()?.Case.WorkItems;
         return state
@@ -41,13 +41,13 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     }
 
     /// <returns>the case after the step; null if nothing can follow it</returns>
-    private CaseState? Try(CaseState state, WorkItem item)
+    private CaseState? TryStep(CaseState state, WorkItem item)
     {
         var run = RunOn(state);
         var step = PaperForms.AdaptStep(definition.Step(item.Step), definition);
         var typed = entry.Forms.Property(step.Id) is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
         var initial = InitialValues(run, step, item);
-        var form = FormFields.Over(initial, typed);
+        var form = FormFields.Overlay(initial, typed);
         var offer = run.Offers.Offer(item, form, step);
         var outcomes = offer.Outcomes.Select(offered => offered.Outcome).Where(PaperEntryRights.Allows).ToArray();
         if (outcomes.Length == 0 && !step.IsComputed)
@@ -62,12 +62,12 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
             [PaperEntry.DoneBy] = doneBy,
             [PaperEntry.Outcome] = isDone ? outcome?.Id ?? Counted : PaperEntry.NotDone,
         };
-        form = FormFields.Over(WithOnlyOptions(form, step, offer), JsonSerializer.SerializeToElement(answers));
+        form = FormFields.Overlay(FillSingleOptions(form, step, offer), JsonSerializer.SerializeToElement(answers));
         var isParallel = state.WorkItems.Count > 1;
         var planned = new PaperStep(
             state,
             item,
-            AsAsked(offer, initial, authors, outcomes, isParallel),
+            AdaptOffer(offer, initial, authors, outcomes, isParallel),
             form,
             Command: null
         );
@@ -82,7 +82,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         var decision = Engine.Decide(state, definition, facts, command, now);
         if (decision is Needs needs)
             throw new FactMissing(needs.Keys);
-        var after = decision is Accepted accepted ? accepted.State : PassedAnyway(state, item, step, outcome, command);
+        var after = decision is Accepted accepted ? accepted.State : AdvanceDespiteErrors(state, item, step, outcome, command);
         if (after is { IsClosed: true })
             return null;
         papers.AddRange(needed);
@@ -121,7 +121,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     }
 
     /// <summary>A row that must refer to an earlier row needs no answer if there is only one.</summary>
-    private static JsonElement WithOnlyOptions(JsonElement form, HumanStep step, Offer offer)
+    private static JsonElement FillSingleOptions(JsonElement form, HumanStep step, Offer offer)
     {
         var filled = JsonObject.Create(form)!;
         foreach (var list in step.Fields)
@@ -135,7 +135,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         return JsonSerializer.SerializeToElement(filled);
     }
 
-    private Offer AsAsked(Offer offer, JsonElement initial, PaperAuthor[] authors, Outcome[] outcomes, bool isParallel)
+    private Offer AdaptOffer(Offer offer, JsonElement initial, PaperAuthor[] authors, Outcome[] outcomes, bool isParallel)
     {
         var author = new Field(PaperEntry.DoneBy, FieldType.Member, new("Người đã làm", "Done by")) { Required = true };
         IEnumerable<FieldOption> results =
@@ -155,12 +155,12 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
             $"{person.Person}",
             new($"{person.Name}, {facts.Organisations.Roles.NameOf(person.Role)}")
         ));
-        var own = offer.Step!.Fields.Select(field =>
-            field.Id == PaperConfirmation.Id ? PaperConfirmation.OfPaper : field
+        var stepFields = offer.Step!.Fields.Select(field =>
+            field.Id == PaperConfirmation.Id ? PaperConfirmation.PaperEntryField : field
         );
         return offer with
         {
-            Step = offer.Step with { Fields = [author with { OptionsFrom = PaperEntry.DoneBy }, .. own, outcome] },
+            Step = offer.Step with { Fields = [author with { OptionsFrom = PaperEntry.DoneBy }, .. stepFields, outcome] },
             Options = offer.Options.SetItem(PaperEntry.DoneBy, [.. people]),
             Prefill = initial,
             NotAsked = offer.NotAsked.Remove(PaperConfirmation.Id),
@@ -174,7 +174,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         [
             .. from required in step.Dossier
             where required.Outcomes.Contains(outcome.Id) || IsRecordOf(step, outcome, required.Code)
-            where !definition.Makes(step, outcome.Id, required.Code)
+            where !definition.CreatesPaper(step, outcome.Id, required.Code)
             where run.State.Dossier.GetValueOrDefault(required.Code)?.State != DossierState.Checked
             let line = definition.DossierLine(required.Code)
             where line is not null && line.When?.Holds(run.Values(step, form, outcome.Id)) != false
@@ -207,7 +207,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     }
 
     /// <summary>Moves the case on with the valid part of the form. The result only shows which steps follow, and is never stored.</summary>
-    private CaseState? PassedAnyway(
+    private CaseState? AdvanceDespiteErrors(
         CaseState state,
         WorkItem item,
         HumanStep step,
@@ -233,16 +233,16 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     {
         if (step.Command is not { FromPaper: { } origin } command)
             return step;
-        ImmutableArray<string> own =
+        ImmutableArray<string> stepsOfAuthor =
         [
             .. steps
                 .Where(other => other.Command?.FromPaper!.DoneBy == origin.DoneBy && other.Command is not null)
                 .Select(other => other.Item.Step),
         ];
-        return own[^1] == origin.Step
+        return stepsOfAuthor[^1] == origin.Step
             ? step with
             {
-                Command = command with { FromPaper = origin with { Reported = own } },
+                Command = command with { FromPaper = origin with { Reported = stepsOfAuthor } },
             }
             : step;
     }

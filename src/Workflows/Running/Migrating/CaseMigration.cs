@@ -63,7 +63,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         if (migrate.IsCorrection)
             Run.Deadlines.ExcuseNewDelays();
         foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
-            Run.DeadlineMigration.NotifyHandlers(deadline, deadlinesBefore[deadline.Id].Due);
+            Run.DeadlineMigration.NotifyAssignees(deadline, deadlinesBefore[deadline.Id].Due);
         if (State.Status == CaseStatus.Running)
             Run.Settle();
         if (
@@ -125,7 +125,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         // notices that still wait for the morning email are dropped; whoever has read about the new date is notified that
         // the old one applies
         foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
-            Run.DeadlineMigration.NotifyHandlers(
+            Run.DeadlineMigration.NotifyAssignees(
                 deadline,
                 deadlinesBefore[deadline.Id].Due,
                 Facts.NoticeReaders(entry)
@@ -151,7 +151,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                     && other is not UnknownNode,
             null => false,
         };
-        var norMapped =
+        var mappedStepNote =
             place == node
                 ? (Vi: "", En: "")
                 : (Vi: $" và cũng không có bước “{place}”", En: $" (“{place}” is also missing)");
@@ -161,8 +161,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 $"mapping.{node}",
                 "step-vanished",
                 new(
-                    $"Hồ sơ đang ở bước “{name.Vi}”, phiên bản mới không còn bước này{norMapped.Vi}. Đề nghị chọn bước thay thế.",
-                    $"The case is at the step “{name.En}”, which is not in the new version{norMapped.En}. "
+                    $"Hồ sơ đang ở bước “{name.Vi}”, phiên bản mới không còn bước này{mappedStepNote.Vi}. Đề nghị chọn bước thay thế.",
+                    $"The case is at the step “{name.En}”, which is not in the new version{mappedStepNote.En}. "
                         + "Choose a replacement step."
                 )
             )
@@ -184,8 +184,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         return place;
     }
 
-    /// <param name="isSame">the new version has not changed the token's node</param>
-    private void MigrateToken(Token token, string place, bool isSame, string reason)
+    /// <param name="isNodeUnchanged">the new version has not changed the token's node</param>
+    private void MigrateToken(Token token, string place, bool isNodeUnchanged, string reason)
     {
         if (!State.Tokens.ContainsKey(token.Id))
             return;
@@ -200,7 +200,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         {
             if (place != token.Node)
                 Emit(new TokenPlaced(token with { Node = place }));
-            Run.Disturbances.MoveToVersion(item.Id, new(step, isSame, reason));
+            Run.Disturbances.MoveToVersion(item.Id, new(step, isNodeUnchanged, reason));
         }
         else if (place != token.Node || item is not null)
         {

@@ -32,7 +32,7 @@ internal sealed class CaseWalk
         this.keepsRoute = keepsRoute;
         order = new(Definition);
         waiting = run.State.Tokens.Values.ToLookup(placeOf);
-        foreach (var entrance in Entrances())
+        foreach (var entrance in EntryNodes())
             arriving.Enqueue(entrance);
         while (arriving.TryDequeue(out var id))
         {
@@ -80,7 +80,7 @@ internal sealed class CaseWalk
     {
         var tokens = run.State.Tokens.Values.Where(token => token.Host is null).ToArray();
         var scopes = run.State.Scopes.Values.ToLookup(forkOf);
-        var forks = passed.Select(node => node.Id).Where(Definition.Forks.Opens).Union(scopes.Select(fork => fork.Key));
+        var forks = passed.Select(node => node.Id).Where(Definition.Forks.OpensScope).Union(scopes.Select(fork => fork.Key));
         return forks.Where(IsRegrouped);
 
         bool IsRegrouped(string fork)
@@ -93,7 +93,7 @@ internal sealed class CaseWalk
     }
 
     /// <summary>The start, the targets of the interrupts that were raised, and the side paths that are open.</summary>
-    private IEnumerable<string> Entrances()
+    private IEnumerable<string> EntryNodes()
     {
         var state = run.State;
         var targets = Definition

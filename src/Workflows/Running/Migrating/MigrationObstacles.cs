@@ -14,7 +14,7 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
     private readonly VersionDifferences differences = VersionDifferences.Between(migrate.From, run.Definition);
 
     private CaseState State => run.State;
-    private Definition Next => run.Definition;
+    private Definition NewVersion => run.Definition;
 
     /// <summary>
     /// Refuses every case that may have come to a changed restricted step, whether it has or not. So the refusal
@@ -24,11 +24,11 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
     {
         if (State.Class.IsNeedToKnow())
             return null;
-        var secretSteps = migrate.From.SecretStepsIn(State).Union(Next.SecretStepsIn(State));
+        var secretSteps = migrate.From.SecretStepsIn(State).Union(NewVersion.SecretStepsIn(State));
         var changed = differences.ChangedSecrets.Union(secretSteps.Where(step => Mapped(step) != step));
         return
             changed.Overlaps(MayHaveEntered(migrate.From, secretSteps))
-            || changed.Overlaps(MayHaveEntered(Next, secretSteps))
+            || changed.Overlaps(MayHaveEntered(NewVersion, secretSteps))
             ? MigrationRefusals.MayHavePassedSecret
             : null;
     }
@@ -38,7 +38,7 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
         var keepsPlaces = State.Tokens.Values.All(token => PlaceOf(token) == token.Node);
         if (differences.KeepsAllPaths && keepsPlaces)
             return null;
-        return ObstacleOnPath() ?? new RecordedForms(run.Under(Next), migrate.From).FindObstacle(PlaceOf);
+        return ObstacleOnPath() ?? new RecordedForms(run.Under(NewVersion), migrate.From).FindObstacle(PlaceOf);
     }
 
     /// <summary>
@@ -49,18 +49,18 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
     {
         var taken = new RoutesTaken(run.Facts.History());
         var before = new CaseWalk(run.Under(migrate.From), taken, token => token.Node, _ => true);
-        var after = new CaseWalk(run.Under(Next), taken, PlaceOf, differences.HasSameConditions);
+        var after = new CaseWalk(run.Under(NewVersion), taken, PlaceOf, differences.HasSameConditions);
 
-        var missed = after.Missed.Except(before.Missed.Select(Mapped)).Select(id => Next[id]).ToArray();
+        var missed = after.Missed.Except(before.Missed.Select(Mapped)).Select(id => NewVersion[id]).ToArray();
         string[] offPath = [.. before.Unreached.Select(PlaceOf)];
         var skipped = missed
             .Where(node => node is not FinishNode && !after.IsAhead(node.Id))
-            .Concat(new PassedSteps(Next).List(migrate.From, offPath));
+            .Concat(new PassedSteps(NewVersion).List(migrate.From, offPath));
         if (skipped.FirstOrDefault() is { } step)
             return MigrationRefusals.SkipsStep(step);
         if (missed.Length > 0 || after.Unreached.Except(before.Unreached).Any())
             return MigrationRefusals.TakesOtherPath;
-        var repeated = Next.Nodes.Values.Where(node => after.WouldRepeat(node) && !before.IsAhead(node.Id));
+        var repeated = NewVersion.Nodes.Values.Where(node => after.WouldRepeat(node) && !before.IsAhead(node.Id));
         if (repeated.MinBy(node => node.Id, StringComparer.Ordinal) is { } done)
             return MigrationRefusals.RepeatsStep(done);
 

@@ -11,7 +11,7 @@ namespace Procedures.Running;
 /// it was filled in, and only what the new version adds counts. So a date that has become old since then is no obstacle.
 /// </summary>
 /// <param name="run">the case under the new version</param>
-internal sealed class RecordedForms(Run run, Definition from)
+internal sealed class RecordedForms(Run run, Definition currentVersion)
 {
     private static readonly ConditionalWeakTable<Definition, Mention[]> MentionCache = [];
 
@@ -58,24 +58,24 @@ internal sealed class RecordedForms(Run run, Definition from)
 
     private Refusal? ObstacleIn(Form form)
     {
-        var then = VersionAt(form.Entry);
-        if (StepOf(run.Definition, form) is not { } step || StepOf(then, form) is not { } stepThen)
+        var oldVersion = VersionAt(form.Entry);
+        if (StepOf(run.Definition, form) is not { } step || StepOf(oldVersion, form) is not { } oldStep)
             return null;
         if (
-            then.Nodes.ContainsKey(step.Id)
-            && !VersionDifferences.Between(then, run.Definition).ChangedNodes.Contains(step.Id)
+            oldVersion.Nodes.ContainsKey(step.Id)
+            && !VersionDifferences.Between(oldVersion, run.Definition).ChangedNodes.Contains(step.Id)
         )
             return null;
-        var runThen = run.Under(then);
-        var demandedThen = Demands(runThen, stepThen, form).Select(demand => demand.Key).ToHashSet();
-        return Demands(run, step, form).FirstOrDefault(demand => !demandedThen.Contains(demand.Key))?.IfNew
-            ?? UnaskedField(step, AskedFields(runThen, stepThen, form), form);
+        var oldRun = run.Under(oldVersion);
+        var oldDemands = Demands(oldRun, oldStep, form).Select(demand => demand.Key).ToHashSet();
+        return Demands(run, step, form).FirstOrDefault(demand => !oldDemands.Contains(demand.Key))?.IfNew
+            ?? UnaskedField(step, AskedFields(oldRun, oldStep, form), form);
     }
 
     private Definition VersionAt(int entry)
     {
         var version = Migrations.After(entry, run.Facts.History()).LastOrDefault()?.From;
-        return (version is null ? null : run.Facts.FindVersion?.Invoke(version)) ?? from;
+        return (version is null ? null : run.Facts.FindVersion?.Invoke(version)) ?? currentVersion;
     }
 
     /// <summary>The form of an interrupt is treated like that of a task.</summary>
@@ -103,7 +103,7 @@ internal sealed class RecordedForms(Run run, Definition from)
             yield return new($"type {path} {StoredTypeOf(field)}", MigrationRefusals.LacksValue(step, field));
 
         var checks = step.Checks.Where(check => !check.Warns && Applies(check.Outcomes));
-        foreach (var check in checks.Where(check => !check.Applied.Holds(values)))
+        foreach (var check in checks.Where(check => !check.EffectiveCondition.Holds(values)))
             yield return new($"check {check.Id}", MigrationRefusals.FailsCheck(step));
         if (outcome?.When?.Holds(values) == false)
             yield return new("outcome", MigrationRefusals.FailsCheck(step));
@@ -133,7 +133,7 @@ internal sealed class RecordedForms(Run run, Definition from)
 
     private static IEnumerable<DossierLine> UncheckedPapers(Run run, HumanStep step, string outcome, IValues values) =>
         step
-            .Dossier.Where(line => line.Outcomes.Contains(outcome) && !run.Definition.Makes(step, outcome, line.Code))
+            .Dossier.Where(line => line.Outcomes.Contains(outcome) && !run.Definition.CreatesPaper(step, outcome, line.Code))
             .Where(line => run.State.Dossier.GetValueOrDefault(line.Code)?.State != DossierState.Checked)
             .Select(line => run.Definition.DossierLine(line.Code))
             .OfType<DossierLine>()

@@ -4,7 +4,7 @@ namespace Procedures.Running;
 internal sealed class RoutesTaken
 {
     private readonly Dictionary<string, ImmutableArray<string>> routes = [];
-    private readonly HashSet<string> left = [];
+    private readonly HashSet<string> exitedNodes = [];
 
     public RoutesTaken(IEnumerable<CaseEntry> history)
     {
@@ -14,7 +14,7 @@ internal sealed class RoutesTaken
             {
                 routes[token.Node] = [];
                 if (token.Via is not null)
-                    left.Add(token.Via);
+                    exitedNodes.Add(token.Via);
             }
             else if (@event is RouteTaken taken)
             {
@@ -26,18 +26,18 @@ internal sealed class RoutesTaken
     /// <summary>Returns the route as <see cref="Steps.Node.ChooseRoute"/> gave it; null if the case has never come to the node.</summary>
     public ImmutableArray<string>? LastRouteAt(string node) => routes.TryGetValue(node, out var route) ? route : null;
 
-    public bool HasLeft(string node) => left.Contains(node);
+    public bool HasLeft(string node) => exitedNodes.Contains(node);
 
     private static List<CaseEntry> WithoutUndone(IEnumerable<CaseEntry> history)
     {
-        var standing = new List<CaseEntry>();
+        var kept = new List<CaseEntry>();
         foreach (var entry in history)
         {
             foreach (var restored in entry.Events.Select(RestoredBy).OfType<CaseState>())
-                standing.RemoveAll(earlier => earlier.Number > restored.Version);
-            standing.Add(entry);
+                kept.RemoveAll(earlier => earlier.Number > restored.Version);
+            kept.Add(entry);
         }
-        return standing;
+        return kept;
     }
 
     private static CaseState? RestoredBy(CaseEvent @event) =>

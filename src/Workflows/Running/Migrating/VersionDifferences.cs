@@ -36,7 +36,7 @@ internal sealed class VersionDifferences
             ChangedNodes.IsEmpty
             && from.First == next.First
             && from.Lines.ToHashSet().SetEquals(next.Lines)
-            && Entrances(from).SequenceEqual(Entrances(next));
+            && InterruptSignatures(from).SequenceEqual(InterruptSignatures(next));
     }
 
     public static VersionDifferences Between(Definition from, Definition next) =>
@@ -71,7 +71,7 @@ internal sealed class VersionDifferences
     private bool HasOtherLines(string id) =>
         !from.Lines.Where(line => line.From == id).ToHashSet().SetEquals(next.Lines.Where(line => line.From == id));
 
-    private static IEnumerable<string> Entrances(Definition definition) =>
+    private static IEnumerable<string> InterruptSignatures(Definition definition) =>
         definition.Interrupts.Select(interrupt =>
             $"{interrupt.Id} {interrupt.GoTo} {string.Join(' ', interrupt.Fields.Select(field => field.Id))}"
         );

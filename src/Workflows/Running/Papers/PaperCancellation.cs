@@ -20,7 +20,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
     internal Decision CancelPaper(CancelPaper cancel)
     {
         RequireReason(cancel.Reason);
-        var paper = State.Papers.LastOrDefault(numbered => numbered.Is(cancel.Code, cancel.Number, cancel.Date));
+        var paper = State.Papers.LastOrDefault(numbered => numbered.Matches(cancel.Code, cancel.Number, cancel.Date));
         RefuseUnless(paper is { Lapsed: false }, Refusal.AlreadyDone);
         RefuseUnless(
             !State.IsClosed
@@ -57,7 +57,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
     /// <summary>
     /// Whether an entry affected only its own case: it changed neither the register nor another case, and notified nobody outside.
     /// </summary>
-    internal static bool StaysInside(CaseEntry entry) =>
+    internal static bool AffectsOnlyItsCase(CaseEntry entry) =>
         !entry.Events.Any(@event =>
             @event
                 is RegisterChanged

@@ -18,13 +18,13 @@ public readonly record struct PaperLine(string Code, string? Paper = null)
 /// <summary>Attaches photos or scans of a signed and stamped paper to its line. A closed case accepts them too.</summary>
 public sealed record AddScans(PaperLine Line, ImmutableArray<string> Files) : Command
 {
-    public override bool FitsIn(CaseState seen) => Line.IsIn(seen);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => Line.IsIn(seen);
 }
 
 /// <summary>Removes a wrong photo from the line. The history still shows that it was there.</summary>
 public sealed record TakeOffScan(PaperLine Line, string File, string Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) => Line.IsIn(seen);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => Line.IsIn(seen);
 }
 
 public sealed record PaperScanned(PaperLine Line, ImmutableArray<string> Files) : CaseEvent

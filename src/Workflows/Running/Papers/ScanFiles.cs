@@ -22,7 +22,7 @@ internal sealed class ScanFiles(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    internal Decision TakeOff(TakeOffScan scan)
+    internal Decision Remove(TakeOffScan scan)
     {
         RefuseUnless(
             !string.IsNullOrWhiteSpace(scan.Reason),

@@ -10,7 +10,7 @@ internal static class TypedPassages
     public const int MaxPassages = 20;
     public const int MaxBlanks = 200;
 
-    private static readonly Text TooMany = new(
+    private static readonly Text TooManyPassages = new(
         $"Một bước có nhiều nhất {MaxPassages} đoạn tự soạn.",
         $"You can edit up to {MaxPassages} passages in a step."
     );
@@ -32,17 +32,17 @@ internal static class TypedPassages
         if (typed is null)
             return null;
         var passages = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        foreach (var (id, words) in typed)
+        foreach (var (id, text) in typed)
         {
-            if (FieldConversion.Clean(JsonSerializer.SerializeToElement(words), lines: true) is { Length: > 0 } clean)
+            if (FieldConversion.Clean(JsonSerializer.SerializeToElement(text), keepLineBreaks: true) is { Length: > 0 } clean)
                 passages[id] = clean;
         }
         var blanks = passages.Keys.Count(BlankIds.IsOfBlank);
         if (passages.Count - blanks > MaxPassages)
-            errors.Add(Path, TooMany);
+            errors.Add(Path, TooManyPassages);
         if (blanks > MaxBlanks)
             errors.Add(Path, TooManyBlanks);
-        if (passages.Values.Any(words => words.Length > FieldConversion.LongTextLength))
+        if (passages.Values.Any(text => text.Length > FieldConversion.LongTextLength))
             errors.Add(Path, TooLong);
         return passages.Count == 0 ? null : passages.ToImmutable();
     }

@@ -23,7 +23,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
             TargetTestOn(on),
             TermReader()
         );
-        return table.IsByGrade ? table.After(LastVoted) : table;
+        return table.IsByGrade ? table.AfterBallot(LastVoted) : table;
     }
 
     /// <summary>
@@ -44,7 +44,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
                 TargetTestOn(categoryDay),
                 TermReader()
             )
-            ?.After(LastVoted);
+            ?.AfterBallot(LastVoted);
     }
 
     /// <summary>Returns the subject's category in the register on a day: one of <see cref="CompetenceTargets"/>.</summary>

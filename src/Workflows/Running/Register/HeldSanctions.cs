@@ -27,29 +27,29 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
             Run.Reminders.Schedule(last, Deadline.Lapse, null);
     }
 
-    internal void HoldSanctions(DateOnly last)
+    internal void HoldSanctions(DateOnly lastDay)
     {
-        RegisterRecord[] ending = [.. SanctionsOfSubject.Where(record => record.State is null && record.To == last)];
+        RegisterRecord[] ending = [.. SanctionsOfSubject.Where(record => record.State is null && record.To == lastDay)];
         if (ending.Length == 0)
             return;
         SetState(ending, RegisterRecord.UnderReview);
         var sanctions = ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record))).ToArray();
         var names = string.Join(", ", sanctions.Select(name => name.Vi.ToLowerInvariant()));
-        var english = string.Join(", ", sanctions.Select(name => name.En.ToLowerInvariant()));
+        var englishNames = string.Join(", ", sanctions.Select(name => name.En.ToLowerInvariant()));
         ImmutableArray<Assignee> handlers = [.. State.WorkItems.Values.SelectMany(item => item.Assignees)];
         if (handlers.IsEmpty)
             handlers = [.. Run.Routing.Assignees(Definition.Start.Who)];
         Emit(
             new NoticeSent(
                 Deadline.Lapse,
-                Recipient.Handlers(handlers),
+                Recipient.FromAssigneesAsHandlers(handlers),
                 new(
                     $"Kỷ luật trước của {State.Subject.Name} hết thời hạn",
                     $"An earlier sanction against {State.Subject.Name} is due to expire"
                 ),
                 new(
-                    $"Ngày {last.Print()} là ngày cuối của kỷ luật trước ({names}). Hồ sơ này còn mở nên kỷ luật đó vẫn còn hiệu lực đến khi hồ sơ kết thúc. Nếu không có vi phạm mới, đồng chí ghi “Kỷ luật trước hết hiệu lực”.",
-                    $"An earlier sanction ({english}) is due to expire on {last.Print()}, but remains in "
+                    $"Ngày {lastDay.Print()} là ngày cuối của kỷ luật trước ({names}). Hồ sơ này còn mở nên kỷ luật đó vẫn còn hiệu lực đến khi hồ sơ kết thúc. Nếu không có vi phạm mới, đồng chí ghi “Kỷ luật trước hết hiệu lực”.",
+                    $"An earlier sanction ({englishNames}) is due to expire on {lastDay.Print()}, but remains in "
                         + "force while this case is open. If there is no new violation, record that it has lapsed."
                 )
             )

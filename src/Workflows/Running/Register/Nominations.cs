@@ -89,10 +89,10 @@ internal static class Nominations
         if (path.Split('.') is not [var head, var id, .. var rest] || head != step.Id)
             yield break;
         var field = step.Field(id);
-        if (IsChosen(field) && Value.GetValue(form, id).Whole is { } person)
+        if (IsEditableMemberField(field) && Value.GetValue(form, id).Whole is { } person)
             yield return (id, new PersonId(person));
         var column = rest.FirstOrDefault() ?? defaultColumn;
-        if (!IsChosen(field?.Fields.FirstOrDefault(candidate => candidate.Id == column)))
+        if (!IsEditableMemberField(field?.Fields.FirstOrDefault(candidate => candidate.Id == column)))
             yield break;
         foreach (var (index, row) in form.ItemsOf(id).Index())
             if (Value.GetValue(row, column).Whole is { } inRow)
@@ -100,5 +100,5 @@ internal static class Nominations
     }
 
     /// <summary>Read-only fields are skipped, because the user could not fix an error in them.</summary>
-    private static bool IsChosen(Field? field) => field is { Type: FieldType.Member, ReadOnly: false };
+    private static bool IsEditableMemberField(Field? field) => field is { Type: FieldType.Member, ReadOnly: false };
 }

@@ -16,8 +16,8 @@ internal enum CheckedOn
 /// <summary>The register as the effects of this decision leave it, before anything is stored.</summary>
 internal sealed class PendingRegister(Run run) : RunPart(run)
 {
-    private ImmutableDictionary<PersonId, MemberRecord> changed = ImmutableDictionary<PersonId, MemberRecord>.Empty;
-    private ImmutableList<NotedRecord> noted = [];
+    private ImmutableDictionary<PersonId, MemberRecord> changedMembers = ImmutableDictionary<PersonId, MemberRecord>.Empty;
+    private ImmutableList<NotedRecord> pendingRecords = [];
 
     /// <param name="Replaced">the id of the record that it replaces</param>
     internal sealed record NotedRecord(
@@ -35,22 +35,22 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     );
 
     /// <summary>Returns the member as this decision has changed the record; null if it is unchanged.</summary>
-    internal MemberRecord? Changed(PersonId person) => changed.GetValueOrDefault(person);
+    internal MemberRecord? Changed(PersonId person) => changedMembers.GetValueOrDefault(person);
 
     internal MemberRecord? Member(PersonId person) => Changed(person) ?? Facts.Member(person, Today);
 
-    internal Savepoint Save() => new(Facts, changed, noted, Founded);
+    internal Savepoint Save() => new(Facts, changedMembers, pendingRecords, Founded);
 
     internal void RollBackTo(Savepoint savepoint)
     {
         Run.ReplaceFacts(savepoint.Facts);
-        changed = savepoint.Changed;
-        noted = savepoint.Noted;
+        changedMembers = savepoint.Changed;
+        pendingRecords = savepoint.Noted;
         Founded = savepoint.Founded;
     }
 
     /// <summary>Adds a record that needs no check.</summary>
-    internal void Add(NotedRecord record) => noted = noted.Add(record);
+    internal void Add(NotedRecord record) => pendingRecords = pendingRecords.Add(record);
 
     /// <summary>Applies an effect. Returns the sentence of a refusal, or null if the change was made.</summary>
     internal Text? Apply(RegisterEffect effect, CheckedOn day) =>
@@ -66,7 +66,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     internal bool ArrivesTooEarly(RegisterEffect? effect) =>
         effect is MemberEffect move and (MovedToCell or MovedIn)
         && RecordBefore(move, move.Of ?? Concerned!.Value) is { } record
-        && move.MayApply(record) is null
+        && move.FindRefusal(record) is null
         && MemberActs.FaultOfArrivalDay(move, move.Apply(record), Facts.Organisations) is not null;
 
     /// <summary>The subject of the case may be new to the register. Anybody else must be in it.</summary>
@@ -84,15 +84,15 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         DateOnly? futureDate = day == CheckedOn.ItsFirstDay && effect.From > Today ? effect.From : null;
         if (RecordBefore(effect, person) is not { } record)
             return new("Không tìm thấy đảng viên này trong danh sách.", "This member is not in the register.");
-        if (effect.MayApply(record) is { } reason)
+        if (effect.FindRefusal(record) is { } reason)
             return new(reason);
         // a change that is entered later must also have been possible on its own day
         if (
             effect is MovedToCell or MovedOut or MovedIn or MembershipRestored
             && effect.From < Today
-            && !changed.ContainsKey(person)
+            && !changedMembers.ContainsKey(person)
             && Facts.Member(person, effect.From) is { } recordThen
-            && effect.MayApply(recordThen) is { } reasonThen
+            && effect.FindRefusal(recordThen) is { } reasonThen
         )
             return new(reasonThen);
         var after = effect.Apply(record);
@@ -102,7 +102,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             return fault;
         if (FaultOfValues(record, after, futureDate ?? Today) is { } wrong)
             return wrong.Sentence;
-        changed = changed.SetItem(person, after);
+        changedMembers = changedMembers.SetItem(person, after);
         return null;
     }
 
@@ -110,7 +110,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     internal MemberFault? FaultOfValues(RegisterEffect effect) =>
         effect is MemberEffect change
         && RecordBefore(change, change.Of ?? Concerned!.Value) is { } record
-        && change.MayApply(record) is null
+        && change.FindRefusal(record) is null
             ? FaultOfValues(record, change.Apply(record), Today)
             : null;
 
@@ -132,8 +132,8 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     {
         if (MemberNumberRule.NewNumberOf(before, after) is not { } number)
             return null;
-        var unchanged = Facts.MembersWithNumber(number).Where(other => !changed.ContainsKey(other.Id));
-        return MemberNumberRule.IsTaken(after, unchanged.Concat(changed.Values))
+        var unchanged = Facts.MembersWithNumber(number).Where(other => !changedMembers.ContainsKey(other.Id));
+        return MemberNumberRule.IsTaken(after, unchanged.Concat(changedMembers.Values))
             ? new(MemberNumberRule.Field, MemberNumberRule.Taken)
             : null;
     }
@@ -173,16 +173,16 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
                 Facts
                     .Roll(organisation, on)
                     .Count(member =>
-                        changed.GetValueOrDefault(member.Person) is not { } moved
+                        changedMembers.GetValueOrDefault(member.Person) is not { } moved
                         || moved.IsMember && moved.Cell == organisation
                     )
         );
-        if (effect.Refusal(tree) is { } refusal)
+        if (effect.FindRefusal(tree) is { } refusal)
             return refusal;
-        var change = effect.Change(tree);
+        var change = effect.ComputeChange(tree);
         if (effect is OrganisationFounded)
             Founded = change.Organisations[0].Id;
-        Run.ReplaceFacts(Facts.With(Facts.Organisations.With(change)));
+        Run.ReplaceFacts(Facts.WithOrganisations(Facts.Organisations.With(change)));
         return null;
     }
 
@@ -205,7 +205,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         if (
             effect.Replaced is { } replaced
             && row.Kind != RecordKinds.Sanction
-            && Facts.Rules.OfficeKind(row.Kind, Today) is null
+            && Facts.Rules.FindOfficeKind(row.Kind, Today) is null
             && Records(row.Kind, person, organisation).FirstOrDefault(record => record.Id == replaced)
                 is { To: { } ended, State: not RegisterRecord.UnderReview }
             && ended < Today
@@ -227,7 +227,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     /// <summary>Whether somebody else has the number, or gets it in this step.</summary>
     private bool IsTaken(RecordNumberFact number) =>
         Facts.IsRecordNumberTaken(number)
-        || noted.Any(other =>
+        || pendingRecords.Any(other =>
             other.Record.Kind == number.Kind
             && other.Record.Counts
             && other.Person != number.Except
@@ -237,8 +237,8 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     /// <summary>Returns the records of a kind, including the changes of this step.</summary>
     internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         [
-            .. Facts.Records(kind, person, organisation).Where(row => noted.All(noted => noted.Replaced != row.Id)),
-            .. noted
+            .. Facts.Records(kind, person, organisation).Where(row => pendingRecords.All(noted => noted.Replaced != row.Id)),
+            .. pendingRecords
                 .Where(noted =>
                     noted.Person == person
                     && noted.Organisation == organisation

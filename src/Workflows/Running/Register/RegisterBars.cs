@@ -103,7 +103,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     }
 
     /// <summary>Returns the person who is barred from this change; null if nobody is. The effects of a review case are never barred.</summary>
-    internal PersonId? BarredBy(RegisterEffect effect)
+    internal PersonId? FindBarredPerson(RegisterEffect effect)
     {
         if (Run.Access.IsReview)
             return null;
@@ -142,7 +142,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         if (effect is not TreeEffect given || Run.Access.IsReview)
             return effect;
         var removed = NewHolders(given)
-            .Where(person => Eligibility.IsRemoved(given.From, FactsOf(person, given.From)))
+            .Where(person => Eligibility.WasRecentlyRemoved(given.From, FactsOf(person, given.From)))
             .Where(person => IsGivenBack(person, given))
             .ToHashSet();
         if (removed.Count == 0)

@@ -47,8 +47,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         if (effects.IsEmpty)
             return true;
         Emit(new RegisterChanged(step, effects));
-        if (Concerned is { } subject && Run.PendingRegister.Changed(subject) is { } own)
-            Emit(new SubjectLookedUp(own.Name, SubjectFacts.From(own)));
+        if (Concerned is { } subject && Run.PendingRegister.Changed(subject) is { } changedSubject)
+            Emit(new SubjectLookedUp(changedSubject.Name, SubjectFacts.From(changedSubject)));
         return true;
     }
 
@@ -64,7 +64,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
         foreach (
             var (effect, row, at) in stepEffects
-                .SelectMany(effect => Rows(effect, values, step))
+                .SelectMany(effect => ExpandPerRow(effect, values, step))
                 .Where(entry => entry.Effect.When?.Holds(entry.Values) != false)
         )
         {
@@ -85,7 +85,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 && Run.PendingRegister.Member(death.Of ?? Concerned!.Value)?.State == death.State
             )
                 continue;
-            var barred = Run.Bars.BarredBy(resolved);
+            var barred = Run.Bars.FindBarredPerson(resolved);
             var reason = barred is null
                 ? DoubleMoveError(resolved, effects)
                     ?? SuccessorError(resolved)
@@ -93,10 +93,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 : BarredSentence(resolved, barred.Value);
             if (reason is not null)
             {
-                var wrong = barred is null ? Run.PendingRegister.FaultOfValues(resolved) : null;
-                var isOfValue = wrong?.Sentence == reason;
+                var valueFault = barred is null ? Run.PendingRegister.FaultOfValues(resolved) : null;
+                var isOfValue = valueFault?.Sentence == reason;
                 Run.PendingRegister.RollBackTo(before);
-                var field = isOfValue ? at ?? FieldOf(wrong!.Field, effect, step) : at;
+                var field = isOfValue ? at ?? FieldOf(valueFault!.Field, effect, step) : at;
                 return ([], new(resolved, reason, field, barred) { IsOfValue = isOfValue });
             }
             if (resolved is MemberEffect ofMember)
@@ -143,13 +143,13 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         if (
             effect is not (OrganisationDissolved or OrganisationChanged or SeatsSet)
             || ((TreeEffect)effect).Organisation != State.Organisation
-            || State.Subject is not { Kind: Subject.OrganisationKind, Organisation: { } own }
-            || own == State.Organisation
-            || Facts.Organisations.SuccessorAt(own, Today) is null
+            || State.Subject is not { Kind: Subject.OrganisationKind, Organisation: { } original }
+            || original == State.Organisation
+            || Facts.Organisations.SuccessorAt(original, Today) is null
         )
             return null;
-        var ownEffects = Run.EventsSince(1).OfType<RegisterChanged>().SelectMany(change => change.Effects);
-        if (ownEffects.OfType<OrganisationDissolved>().Any(dissolved => dissolved.Organisation == own))
+        var effectsOfCase = Run.EventsSince(1).OfType<RegisterChanged>().SelectMany(change => change.Effects);
+        if (effectsOfCase.OfType<OrganisationDissolved>().Any(dissolved => dissolved.Organisation == original))
             return null;
         var name = State.Subject.Name;
         var successor = Facts.Organisations.NameOf(State.Organisation);
@@ -233,7 +233,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// Expands an effect: once, or once for each row. At is the field that names the row's member or organisation, if
     /// it is in the current form.
     /// </summary>
-    internal static IEnumerable<(Effect Effect, IValues Values, string? At)> Rows(
+    internal static IEnumerable<(Effect Effect, IValues Values, string? At)> ExpandPerRow(
         Effect effect,
         IValues values,
         string step
@@ -256,7 +256,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 (item, index) =>
                     (
                         effect,
-                        values.InRow(Condition.Row(item)),
+                        values.InRow(Condition.AsRow(item)),
                         typed is null || field is null
                             ? null
                             : string.Create(CultureInfo.InvariantCulture, $"{typed}[{index}].{field}")
@@ -385,7 +385,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             [
                 .. rows
                     .Items.Select(row =>
-                        Value.GetValue(Condition.Row(row).Json, row is ObjectValue ? "member" : "row").Number
+                        Value.GetValue(Condition.AsRow(row).Json, row is ObjectValue ? "member" : "row").Number
                     )
                     .OfType<decimal>()
                     .Select(member => (JsonNode)new JsonObject { ["member"] = (int)member }),
@@ -462,7 +462,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         let person = leaving.Of ?? Concerned
         where !effects.Any(other => other is PostEnded { Everywhere: true } && (other.Of ?? Concerned) == person)
         let ending = new PostEnded(leaving.From, Everywhere: true) { Of = person, Organisation = State.Organisation }
-        let change = ending.Change(TreeContext.Create(Facts.Organisations, Now))
+        let change = ending.ComputeChange(TreeContext.Create(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 
@@ -471,14 +471,14 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         from move in effects.OfType<MovedToCell>()
         let person = move.Of ?? Concerned
         where person is not null
-        from organisation in LeftBehind(person.GetValueOrDefault(), move)
+        from organisation in OrganisationsLeft(person.GetValueOrDefault(), move)
         let ending = new PostEnded(move.From) { Of = person, Organisation = organisation }
-        let change = ending.Change(TreeContext.Create(Facts.Organisations, Now))
+        let change = ending.ComputeChange(TreeContext.Create(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 
     /// <summary>A dissolved organisation is not among them: it keeps its seats, so that it can be restored.</summary>
-    private IEnumerable<OrganisationId> LeftBehind(PersonId person, MovedToCell move)
+    private IEnumerable<OrganisationId> OrganisationsLeft(PersonId person, MovedToCell move)
     {
         var tree = Facts.Organisations;
         if (Facts.Member(person, Today) is not { IsMember: true } before || tree.Find(before.Cell) is null)

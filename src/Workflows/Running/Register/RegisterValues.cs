@@ -24,7 +24,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     }
 
     /// <summary>Returns the register's records of a kind about the case's subject.</summary>
-    internal ImmutableArray<RegisterRecord> OfSubject(string kind) =>
+    internal ImmutableArray<RegisterRecord> RecordsOfSubject(string kind) =>
         Run.PendingRegister.Records(
             kind,
             State.Subject.Person,
@@ -68,15 +68,15 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     internal Value OfficesOf(PersonId person, DateOnly on) =>
         Value.Of([
             .. new PartyOffices(Facts.Organisations, at => Facts.Organisations.NameOf(at))
-                .Held(person, on)
+                .OfficesHeldOn(person, on)
                 .Select(office => new ObjectValue(JsonSerializer.SerializeToElement(office, CaseJson.Options))),
         ]);
 
     /// <summary>A record as a row of conditions: its values, and the days from and to which it counts.</summary>
-    private static ObjectValue Row(RegisterRecord record) => RowsOfRecords.GetValue(record, NewRow);
+    private static ObjectValue Row(RegisterRecord record) => RowCache.GetValue(record, NewRow);
 
     // the terms of one condition read the same record many times
-    private static readonly ConditionalWeakTable<RegisterRecord, ObjectValue> RowsOfRecords = [];
+    private static readonly ConditionalWeakTable<RegisterRecord, ObjectValue> RowCache = [];
 
     private static ObjectValue NewRow(RegisterRecord record)
     {
@@ -97,7 +97,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             : Facts.Tally(new(procedure, Facts.Organisations.PathAt(State.Organisation, Today), since));
 
     /// <param name="other">the organisation to read; null: the case's own</param>
-    internal Value OfOrganisation(string name, DateOnly on, OrganisationId? other = null)
+    internal Value OrganisationValue(string name, DateOnly on, OrganisationId? other = null)
     {
         var directory = Facts.Organisations;
         var id = other ?? State.Organisation;
@@ -108,7 +108,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             "type" => Value.Of(directory.TypeAt(id, on)),
             "kind" => Value.Of(organisation.KindAt(on)),
             "area" => Value.Of(organisation.Area),
-            "flags" => Value.Of([.. organisation.MarksAt(on).Select(mark => Value.Of(mark))]),
+            "flags" => Value.Of([.. organisation.FlagsAt(on).Select(mark => Value.Of(mark))]),
             "founded" => Value.Of(organisation.Founded),
             "members" => Value.Of(MembersOf(id, on).Length),
             "officials" => Value.Of(MembersOf(id, on).Count(member => member.State == MemberStates.Official)),
@@ -116,20 +116,20 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             "committee" => Value.From(
                 JsonSerializer.SerializeToElement(Committee(id, on).Select(seat => new { member = seat.Person.Value }))
             ),
-            "overdue" => Value.Of(Facts.Overdue(new(directory.PathAt(id, Today), Today))),
+            "overdue" => Value.Of(Facts.CountOverdue(new(directory.PathAt(id, Today), Today))),
             "disciplined" => Value.Of(IsDisciplined(id, on)),
             "vacantSeats" => SeatsOf(id) is { } seats
                 ? Value.Of(Math.Max(0, seats - Committee(id, on).Length))
                 : Value.Empty,
-            "meetingDay" => Latest(id, RecordKinds.Profile, name) is { IsEmpty: false } own
-                ? own
+            "meetingDay" => Latest(id, RecordKinds.Profile, name) is { IsEmpty: false } configuredDay
+                ? configuredDay
                 : Value.Of(Rule("meeting.day", on).Count),
             // villages are stored either as rows with a name and a head, or as plain names
             "villages" => Latest(id, RecordKinds.Profile, "villages.name") is { IsEmpty: false } names
                 ? names
                 : Latest(id, RecordKinds.Profile, name),
-            _ when name.StartsWith(SystemPaths.Posts, StringComparison.Ordinal) => directory
-                .PostAt(id, name[SystemPaths.Posts.Length..], on)
+            _ when name.StartsWith(SystemPaths.PostsPrefix, StringComparison.Ordinal) => directory
+                .PostAt(id, name[SystemPaths.PostsPrefix.Length..], on)
                 .FirstOrDefault()
                 is { } post
                 ? Value.Of(post.Person.Value)
@@ -249,7 +249,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                     try
                     {
                         if (
-                            Facts.InScope(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is
+                            Facts.ScopeStandingOf(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is
                             { IsMeant: true, State: not "done" }
                         )
                             unfinished.Add(column is null ? row : Value.GetValue(row.Json, column));
@@ -265,12 +265,12 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     /// <summary>
     /// Returns what was entered in the subject's last case of this procedure. Values of a restricted step are never returned.
     /// </summary>
-    internal Value Previous(string rest)
+    internal Value PreviousCaseValue(string rest)
     {
         if (
             rest.Split('.', 2) is not [var step, var field]
-            || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own.IsNeedToKnow()
-            || Run.Periods.Earlier().Select(earlier => Facts.OtherCase(earlier.Id)).FirstOrDefault(HasReachedStep)
+            || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } stepClass } && stepClass.IsNeedToKnow()
+            || Run.Periods.EarlierCases().Select(earlier => Facts.OtherCase(earlier.Id)).FirstOrDefault(HasReachedStep)
                 is not { } before
         )
             return Value.Empty;
@@ -296,12 +296,12 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 && @case.WorkItems.Values.Any(item => item.Step == step);
     }
 
-    internal RecordKind? KindOfRecord(string kind) => Facts.Rules.AnyKind(kind, Today);
+    internal RecordKind? KindOfRecord(string kind) => Facts.Rules.FindAnyKind(kind, Today);
 
     /// <summary>The records about a member, or all that an organisation keeps, as they were before this step.</summary>
     internal IEnumerable<KeptRecord> KeptRecords(string kind, PersonId? member, OrganisationId? keeper)
     {
-        if (Facts.Rules.OfficeKind(kind, Today) is not { } rule)
+        if (Facts.Rules.FindOfficeKind(kind, Today) is not { } rule)
             return [];
         if (member is null)
             return Facts.KeptRecords(new(kind, keeper ?? State.Organisation, rule.EndedBy));
@@ -311,12 +311,12 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     /// <summary>Returns an occasion for each record of the subject that has no successor, ordered by last day.</summary>
     internal IEnumerable<Occasion> OccasionsOfRecords(string kind)
     {
-        if (Facts.Rules.OfficeKind(kind, Today) is not { } rule)
+        if (Facts.Rules.FindOfficeKind(kind, Today) is not { } rule)
             return [];
         var person = State.Subject.Person;
         var records = KeptAbout(kind, person, person is null ? State.Organisation : null);
         return KeptRecord
-            .WithoutFollower(records, rule)
+            .LatestOfEachSeries(records, rule)
             .Where(kept => !kept.IsOfFormerMember)
             .OrderBy(kept => kept.Record.To ?? DateOnly.MaxValue)
             .Select(kept => new Occasion(Period: null)
@@ -343,7 +343,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         OrganisationId? organisation
     )
     {
-        if (records.IsEmpty || Facts.Rules.OfficeKind(kind, Today)?.EndedBy is not { } endingKind)
+        if (records.IsEmpty || Facts.Rules.FindOfficeKind(kind, Today)?.EndedBy is not { } endingKind)
             return records;
         var ending = Facts.Records(endingKind, person, organisation);
         return [.. records.Select(record => KeptRecord.EndedBy(record, ending))];
@@ -352,10 +352,10 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     /// <summary>Sets the organisation that maintains a custom record: the case's, unless the workflow names another.</summary>
     internal RecordEffect WithKeeper(RecordEffect effect)
     {
-        if (effect is not Recorded recorded || Facts.Rules.OfficeKind(recorded.Record, Today) is null)
+        if (effect is not Recorded recorded || Facts.Rules.FindOfficeKind(recorded.Record, Today) is null)
             return effect;
         var values = JsonObject.Create(recorded.Row.Data)!;
-        values[KeptRecord.Keeper] = Value.GetValue(recorded.Row.Data, KeptRecord.Keeper).Whole
+        values[KeptRecord.KeeperField] = Value.GetValue(recorded.Row.Data, KeptRecord.KeeperField).Whole
             ?? State.Organisation.Value;
         return recorded with { Values = JsonSerializer.SerializeToElement(values) };
     }

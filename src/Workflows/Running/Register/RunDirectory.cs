@@ -35,7 +35,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     public Text? WhyNotOffered(string optionsFrom, PersonId id) =>
         PurposeOf(optionsFrom) is { } purpose
         && Roll().FirstOrDefault(member => member.Person == id) is { } unfit
-        && !Eligibility.IsFitOnRoll(purpose, unfit, Day)
+        && !Eligibility.IsEligibleByRoll(purpose, unfit, Day)
             ? run.Bars.WhyNotOffered(unfit, purpose, Day)
             : null;
 
@@ -50,15 +50,15 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> List(string optionsFrom) =>
         optionsFrom switch
         {
-            "cell-officials" => Members(Roll().Where(member => member.State == MemberStates.Official)),
-            _ when PurposeOf(optionsFrom) is { } purpose => Members(
-                Roll().Where(member => Eligibility.IsFitOnRoll(purpose, member, Day))
+            "cell-officials" => MemberOptions(Roll().Where(member => member.State == MemberStates.Official)),
+            _ when PurposeOf(optionsFrom) is { } purpose => MemberOptions(
+                Roll().Where(member => Eligibility.IsEligibleByRoll(purpose, member, Day))
             ),
-            "cell-members" => Members(Roll()),
+            "cell-members" => MemberOptions(Roll()),
             // a committee has no roll of its own
-            "members" => Members(Roll()) is { IsEmpty: false } roll
+            "members" => MemberOptions(Roll()) is { IsEmpty: false } roll
                 ? roll
-                : SeatOptions(OnTheDay(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
+                : SeatOptions(PeopleOnDayOrToday(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
             "committee-members" => CommitteeMembers(),
             "assigned-members" => AssignedMembers(),
             "meeting-officials" => MeetingMembers(member => member.State == MemberStates.Official),
@@ -73,13 +73,13 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                         new Text($"{line.Code} – {line.Name.Vi}", $"{line.Code} – {line.Name.En}")
                     )),
             ],
-            "organisations" => Organisations(OwnAndAncestors()),
-            FormReader.Cells => Organisations(
+            "organisations" => OrganisationOptions(OwnAndAncestors()),
+            FormReader.CellsSource => OrganisationOptions(
                 run.Facts.Organisations.WithinAt(run.State.Organisation, Day)
                     .Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, Day)))
             ),
-            "neighbour-cells" => Organisations(NeighbourCells()),
-            FormReader.Alike =>
+            "neighbour-cells" => OrganisationOptions(NeighbourCells()),
+            FormReader.AlikeCasesSource =>
             [
                 .. run
                     .Joining.WaitingAtSameStep(null)
@@ -91,8 +91,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                         )
                     )),
             ],
-            _ when optionsFrom.StartsWith(FormReader.Records, StringComparison.Ordinal) => RecordOptions(
-                optionsFrom[FormReader.Records.Length..]
+            _ when optionsFrom.StartsWith(FormReader.RecordsPrefix, StringComparison.Ordinal) => RecordOptions(
+                optionsFrom[FormReader.RecordsPrefix.Length..]
             ),
             _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.List(run.Rule(rule, run.Today)) : [],
         };
@@ -104,7 +104,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             :
             [
                 .. run
-                    .RegisterValues.OfSubject(kind)
+                    .RegisterValues.RecordsOfSubject(kind)
                     .Select(row => new FieldOption($"{row.Id}", LabelOf(recordKind, row))),
             ];
 
@@ -125,19 +125,19 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     // While a move is being checked, the target cell's roll is used, because that cell appoints the new mentor.
     private ImmutableArray<RollMember> Roll() => RollOf(run.Moves.MovesTo ?? run.State.Organisation);
 
-    private ImmutableArray<RollMember> RollOf(OrganisationId cell) => OnTheDay(day => run.Facts.Roll(cell, day));
+    private ImmutableArray<RollMember> RollOf(OrganisationId cell) => PeopleOnDayOrToday(day => run.Facts.Roll(cell, day));
 
     private ImmutableArray<BodyMember> MembersOf(Seat seat) =>
-        OnTheDay(day => run.Facts.Organisations.Body(seat.Organisation, seat.Body, day));
+        PeopleOnDayOrToday(day => run.Facts.Organisations.Body(seat.Organisation, seat.Body, day));
 
     /// <summary>The register may begin after the day of the event. Then it offers the people of today.</summary>
-    private ImmutableArray<T> OnTheDay<T>(Func<DateOnly, IEnumerable<T>> peopleOn)
+    private ImmutableArray<T> PeopleOnDayOrToday<T>(Func<DateOnly, IEnumerable<T>> peopleOn)
     {
         ImmutableArray<T> people = [.. peopleOn(Day)];
         return people.IsEmpty ? [.. peopleOn(run.Today)] : people;
     }
 
-    private ImmutableArray<FieldOption> Members(IEnumerable<RollMember> members) =>
+    private ImmutableArray<FieldOption> MemberOptions(IEnumerable<RollMember> members) =>
         [
             .. members
                 .Where(member => member.Person != run.Concerned)
@@ -175,7 +175,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     {
         var context = new StepContext(run, vote) { On = Day };
         var @base = StepContext.Try(() => vote.BaseOfOwnBallot(context, Attendance.Unknown), out _);
-        return @base?.Excluded.Where(member => ExclusionReasons.LiftedByComing(member.Reason) is not null) ?? [];
+        return @base?.Excluded.Where(member => ExclusionReasons.WhyCountedWhenPresent(member.Reason) is not null) ?? [];
     }
 
     /// <summary>
@@ -203,7 +203,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private IEnumerable<OrganisationId> OwnAndAncestors() =>
         [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, Day)];
 
-    private ImmutableArray<FieldOption> Organisations(IEnumerable<OrganisationId> ids) =>
+    private ImmutableArray<FieldOption> OrganisationOptions(IEnumerable<OrganisationId> ids) =>
         [.. ids.Select(id => new FieldOption(id.ToString(), run.Facts.Organisations.LabelOf(id)))];
 
     private ImmutableArray<FieldOption> CommitteeMembers() =>

@@ -26,16 +26,16 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         var (organisation, kind) = Seat(body, on);
         return kind == VotingBody.CellMeeting
             ? CellBase(organisation, on, attendance, Concerned)
-            : BaseOf(body, on, attendance, WhoCounts.MembersOfBody, everybody: false);
+            : BaseOf(body, on, attendance, WhoCounts.MembersOfBody, includesSubject: false);
     }
 
     /// <param name="by">base of a threshold: a rule, or all members of the body</param>
-    /// <param name="everybody">whether the case's subject counts, whatever the rule says</param>
-    internal VoteBase BaseOf(VotingBody body, DateOnly on, Attendance attendance, string by, bool everybody)
+    /// <param name="includesSubject">whether the case's subject counts, whatever the rule says</param>
+    internal VoteBase BaseOf(VotingBody body, DateOnly on, Attendance attendance, string by, bool includesSubject)
     {
         var (organisation, kind) = Seat(body, on);
         var named = by is WhoCounts.MembersOfBody or WhoCounts.Present ? null : WhoCounts.By(Rule(by, on));
-        var concerned = everybody ? null : Concerned;
+        var concerned = includesSubject ? null : Concerned;
         return kind == VotingBody.CellMeeting
             ? VoteBase.ForCell(named ?? WhoCounts.Everybody, Facts.Roll(organisation, on), on, attendance, concerned)
             : VoteBase.ForCommittee(

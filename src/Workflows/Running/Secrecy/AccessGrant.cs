@@ -41,11 +41,11 @@ public sealed record AccessGrant(
     /// <summary>The name of the actor whose act added this row.</summary>
     public string By { get; init; } = "";
 
-    public bool KnowsAt(Instant at) => As != Involved && Since <= at && (Until is not { } end || end > at);
+    public bool GrantsAccessAt(Instant at) => As != Involved && Since <= at && (Until is not { } end || end > at);
 
     /// <summary>Whether a post heads the body through which this person has access.</summary>
     public bool IsHeadedBy(string role, OrganisationId at, Roles roles) =>
-        As is not (Asked or Involved) && at == Organisation && roles.Heads(role, Role);
+        As is not (Asked or Involved) && at == Organisation && roles.IsHeadOf(role, Role);
 
     /// <summary>Whether the other row is the same person with the same work.</summary>
     internal bool IsSameAs(AccessGrant other) =>
@@ -60,13 +60,13 @@ public sealed record AccessListChanged(ImmutableArray<AccessGrant> In, Immutable
     public override CaseState ApplyTo(CaseState @case) =>
         @case with
         {
-            Circle = (@case.Circle ?? NoCircle)
+            Circle = (@case.Circle ?? EmptyAccessList)
                 .RemoveRange(Out)
                 .SetItems(In.Select(row => KeyValuePair.Create(row.Id, row))),
             LastId = In.Select(row => row.Id).Append(@case.LastId).Max(),
         };
 
-    public static readonly ImmutableSortedDictionary<int, AccessGrant> NoCircle = ImmutableSortedDictionary<
+    public static readonly ImmutableSortedDictionary<int, AccessGrant> EmptyAccessList = ImmutableSortedDictionary<
         int,
         AccessGrant
     >.Empty;

@@ -19,7 +19,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
             return;
         Run.Involvement.ReassignFromInvolved();
         var previous = State.Circle.Values.ToImmutableArray();
-        var rows = State.IsClosed ? OnceClosed(previous) : WhileOpen(previous);
+        var rows = State.IsClosed ? GrantsAfterClosing(previous) : GrantsWhileOpen(previous);
         ImmutableArray<AccessGrant> changed =
         [
             .. rows.Where(row => !previous.Contains(row))
@@ -37,7 +37,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     /// Returns the access list of an open case: the people with open work, those admitted for a time, and recent
     /// actors. New rows have no id yet.
     /// </summary>
-    private ImmutableArray<AccessGrant> WhileOpen(ImmutableArray<AccessGrant> previous)
+    private ImmutableArray<AccessGrant> GrantsWhileOpen(ImmutableArray<AccessGrant> previous)
     {
         var excluded = Run.Involvement.Excluded;
         var rows = ImmutableArray.CreateBuilder<AccessGrant>();
@@ -53,7 +53,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         rows.AddRange(
             previous.Where(row =>
                 row is { Until: not null, Person: { } person }
-                && row.KnowsAt(Now)
+                && row.GrantsAccessAt(Now)
                 && !excluded.Contains(person)
                 && rows.All(grant => grant.Id != row.Id)
             )
@@ -98,7 +98,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     /// Returns the access list of a closed case. Its last members may read it for a while. After that, the inspection
     /// commission of the deciding body may.
     /// </summary>
-    private ImmutableArray<AccessGrant> OnceClosed(ImmutableArray<AccessGrant> previous)
+    private ImmutableArray<AccessGrant> GrantsAfterClosing(ImmutableArray<AccessGrant> previous)
     {
         if (previous.Any(row => row.As == AccessGrant.Inspects))
             return previous;
@@ -108,7 +108,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         [
             .. excluded.Select(ExclusionOf).Select(row => previous.FirstOrDefault(row.IsSameAs) ?? row),
             .. previous
-                .Where(row => row.KnowsAt(Now) && row.Person is { } person && !excluded.Contains(person))
+                .Where(row => row.GrantsAccessAt(Now) && row.Person is { } person && !excluded.Contains(person))
                 .Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
         ];
         if (IsPersonnel)
@@ -157,7 +157,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         foreach (var item in State.WorkItems.Values)
         {
             foreach (var assignee in item.Assignees)
-                yield return Handling(assignee, assignee.How == Routing.AsPerson ? commission : assignee.Organisation);
+                yield return AssigneeGrant(assignee, assignee.How == Routing.AsPerson ? commission : assignee.Organisation);
             // delegated work and a disputed count both go back, so the people who had them keep their access
             if (item.DelegatedBy is { } delegator && item.Assignees is [.., var colleague])
                 yield return CreateGrant(
@@ -171,16 +171,16 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
             if (item.Pending is { } sheet)
             {
                 foreach (var assignee in sheet.First.Where(first => first.Person == sheet.EnteredBy))
-                    yield return Handling(assignee, assignee.Organisation);
+                    yield return AssigneeGrant(assignee, assignee.Organisation);
                 foreach (var duty in IsPersonnel ? [] : MeetingDuties)
                     if (Value.GetValue(JsonElement.Parse(sheet.Data), duty).Whole is { } personId)
-                        yield return Named(new(personId), duty);
+                        yield return NamedPersonGrant(new(personId), duty);
             }
             foreach (var path in Definition.Circle?.Knows.GetValueOrDefault(item.Step, []) ?? [])
             foreach (var person in PeopleAt(path))
-                yield return Named(person, path.Split('.')[^1]);
+                yield return NamedPersonGrant(person, path.Split('.')[^1]);
 
-            AccessGrant Handling(Assignee assignee, OrganisationId organisation) =>
+            AccessGrant AssigneeGrant(Assignee assignee, OrganisationId organisation) =>
                 CreateGrant(
                     assignee.Person,
                     assignee.Name,
@@ -190,7 +190,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                     item.Step
                 );
 
-            AccessGrant Named(PersonId person, string role) =>
+            AccessGrant NamedPersonGrant(PersonId person, string role) =>
                 CreateGrant(person, Run.Names.NameOf(person), role, commission, AccessGrant.Named, item.Step);
         }
     }
@@ -225,7 +225,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
             && (
                 State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == id))
                 || circle.Values.Any(row =>
-                    row.KnowsAt(Now) && (row.Person == id || row.Person is null && HoldsPostOf(id, row))
+                    row.GrantsAccessAt(Now) && (row.Person == id || row.Person is null && HoldsPostOf(id, row))
                 )
             );
 

@@ -30,7 +30,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         );
         if (Remarks.TooLong(ask.Reason) is { } tooLong)
             return Decision.Refuse(tooLong);
-        var before = State
+        var earlierGrantIds = State
             .Circle!.Values.Where(row => row.As == AccessGrant.Asked && row.Person == By.Person)
             .Select(row => row.Id);
         Emit(
@@ -51,7 +51,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
                         By = By.Name,
                     },
                 ],
-                [.. before]
+                [.. earlierGrantIds]
             )
         );
         return Accept(Nothing);
@@ -63,13 +63,13 @@ internal sealed class Involvement(Run run) : RunPart(run)
             .Organisations.PostsOf(person, Today)
             .FirstOrDefault(post =>
                 State.Circle!.Values.Any(row =>
-                    row.KnowsAt(Now) && row.IsHeadedBy(post.Role, post.Organisation, Facts.Organisations.Roles)
+                    row.GrantsAccessAt(Now) && row.IsHeadedBy(post.Role, post.Organisation, Facts.Organisations.Roles)
                 )
             );
 
     /// <summary>The inspection post of a body above that may take the case over, as the workflow says.</summary>
     private Position? PostAbove(PersonId person) =>
-        NamedBy(Definition.Interrupts.Where(interrupt => interrupt.TakesOver), person) is { } assignee
+        FindAmongInterruptActors(Definition.Interrupts.Where(interrupt => interrupt.TakesOver), person) is { } assignee
             ? Facts
                 .Organisations.PostsOf(person, Today)
                 .FirstOrDefault(post =>
@@ -79,7 +79,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
                 )
             : null;
 
-    private Assignee? NamedBy(IEnumerable<Interrupt> interrupts, PersonId person) =>
+    private Assignee? FindAmongInterruptActors(IEnumerable<Interrupt> interrupts, PersonId person) =>
         interrupts
             .SelectMany(interrupt => interrupt.Who)
             .SelectMany(who => Run.Routing.Assignees(who, null))
@@ -90,7 +90,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         Run.Access.HasAccess(command.By.Person)
         || command is InterruptCommand { By.Person: { } person }
             && !Excluded.Contains(person)
-            && NamedBy(Definition.Interrupts, person) is not null;
+            && FindAmongInterruptActors(Definition.Interrupts, person) is not null;
 
     /// <summary>Reassigns the open work of anybody who turns out to be involved.</summary>
     internal void ReassignFromInvolved()

@@ -43,7 +43,7 @@ public static class ItemTreatments
     public const string Field = "way";
 
     public const string Block = "block",
-        Own = "own",
+        Separate = "own",
         PutOff = "put-off",
         NotCalled = "not-called";
 }

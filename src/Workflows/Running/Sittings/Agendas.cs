@@ -24,7 +24,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         var known = sitting.Items.Select(item => (item.Case, item.WorkItem)).ToHashSet();
         var added = change.Items.Count(IsNew);
         RefuseUnless(added == 0 || !sitting.HasResults, Sitting.AgendaClosed);
-        var reason = added > 0 ? ReasonToAdd(sitting, change.Reason) : null;
+        var reason = added > 0 ? RequireReasonToAdd(sitting, change.Reason) : null;
 
         Emit(
             new AgendaChanged(
@@ -50,9 +50,9 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
                 .Items.Zip(items, (was, now) => new ItemCorrected(was, now))
                 .Where(item => item.Was.Name != item.Now.Name || item.Was.Result?.Words != item.Now.Result?.Words),
         ];
-        if (!corrected.IsEmpty && sitting.IsRecorded && Run.Corrections.SentAt(sitting.Step.Id) is { } sent)
+        if (!corrected.IsEmpty && sitting.IsRecorded && Run.Corrections.FindSentForm(sitting.Step.Id) is { } sent)
             Emit(
-                SittingForm.Corrected(sitting, sent, items, corrected) with
+                SittingForm.BuildCorrection(sitting, sent, items, corrected) with
                 {
                     Reason = string.Join("; ", corrected.Select(item => ReasonFor(item, follow)).Distinct()),
                     JoinsPrevious = follow.JoinsPrevious ? true : null,
@@ -101,7 +101,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
                 item.Id,
                 item.Step,
                 new(place.Sitting, sitting.Case.Number, before),
-                ReasonToAdd(sitting, place.Reason)
+                RequireReasonToAdd(sitting, place.Reason)
             )
         );
         return Accept(Nothing);
@@ -115,7 +115,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         ) || Run.Routing.Assignees(sitting.Step.Who).Any(assignee => assignee.Person == By.Person);
 
     /// <summary>Requires and returns the reason for adding an item; null if no agenda was sent, so that no reason is needed.</summary>
-    private static string? ReasonToAdd(Sitting sitting, string? reason)
+    private static string? RequireReasonToAdd(Sitting sitting, string? reason)
     {
         if (sitting.Holding is null || sitting.Step.TakesVotes)
             return null;

@@ -24,24 +24,24 @@ public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseComman
     /// <summary>Returns a command for each meeting whose votes a step may have changed.</summary>
     public static ImmutableArray<(CaseId Meeting, FollowVotes Command)> After(
         CaseState before,
-        Accepted step,
+        Accepted accepted,
         Definition definition,
         Actor by
     )
     {
         if (!LinksIn(before).Any())
             return [];
-        var isRenamed = step.State.Name != before.Name && step.Events.Only<StepCorrected>().Any();
+        var isRenamed = accepted.State.Name != before.Name && accepted.Events.OfKind<StepCorrected>().Any();
         var changes =
             from vote in LinksIn(before)
             where
                 definition.Nodes.GetValueOrDefault(vote.Step) is HumanStep node
                 && !WaitingVote.HasSecretResult(before, node)
-            let result = ResultAfter(vote, before, step.State, isRenamed)
+            let result = ResultAfter(vote, before, accepted.State, isRenamed)
             where result is not null
-            group new ChangedVote(before.Id, vote.Link.Item, result, isRenamed ? step.State.Name : null)
+            group new ChangedVote(before.Id, vote.Link.Item, result, isRenamed ? accepted.State.Name : null)
             {
-                Reason = ReasonIn(step, vote.Step),
+                Reason = ReasonIn(accepted, vote.Step),
             } by vote.Link.Case;
         return [.. changes.Select(votes => (votes.Key, new FollowVotes([.. votes.Distinct()]) { By = by }))];
     }
@@ -58,9 +58,9 @@ public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseComman
     /// Returns only a reason that was given for the vote itself. A reason for another step may be private, so it stays
     /// out of the minutes.
     /// </summary>
-    private static string? ReasonIn(Accepted step, string vote) =>
-        step.Events.OfType<StepCorrected>().FirstOrDefault(corrected => corrected.Step == vote)?.Reason
-        ?? step.Events.OfType<CaseRewound>().FirstOrDefault(rewound => rewound.Step == vote)?.Reason;
+    private static string? ReasonIn(Accepted accepted, string voteStep) =>
+        accepted.Events.OfType<StepCorrected>().FirstOrDefault(corrected => corrected.Step == voteStep)?.Reason
+        ?? accepted.Events.OfType<CaseRewound>().FirstOrDefault(rewound => rewound.Step == voteStep)?.Reason;
 
     private sealed record LinkedVote(string Step, SittingLink Link);
 

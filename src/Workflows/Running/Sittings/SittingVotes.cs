@@ -27,9 +27,9 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     {
         var step = Definition.Step(item.Step);
         var prefill = Run.Offers.DefaultValues(step);
-        var ofSheet = step.OwnFields.Select(field => field.Id);
+        var sheetFieldIds = step.KindFields.Select(field => field.Id);
         var asksForMore = step
-            .Fields.ExceptBy(ofSheet, field => field.Id)
+            .Fields.ExceptBy(sheetFieldIds, field => field.Id)
             .Any(field => field.Required && !prefill.ContainsKey(field.Id));
         var mayBeOpen = WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard);
         return new(
@@ -54,21 +54,21 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             Refusal.AlreadyDone
         );
         RefuseUnless(SeatOfVote(item) == call.Seat, OtherBody);
-        var treatment = Value.TextAt(done.Data, ItemTreatments.Field) ?? ItemTreatments.Own;
+        var treatment = Value.TextAt(done.Data, ItemTreatments.Field) ?? ItemTreatments.Separate;
         if (treatment == ItemTreatments.PutOff)
             return PutOffAtSitting(item, done.Data, call);
-        RefuseUnless(treatment is ItemTreatments.Own or ItemTreatments.Block, Refusal.UnknownOutcome);
+        RefuseUnless(treatment is ItemTreatments.Separate or ItemTreatments.Block, Refusal.UnknownOutcome);
         RefuseUnless(
-            treatment == ItemTreatments.Own || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard),
+            treatment == ItemTreatments.Separate || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard),
             NotInBlock
         );
 
         var form = Run.Offers.DefaultValues(step);
-        if (treatment == ItemTreatments.Own)
+        if (treatment == ItemTreatments.Separate)
             Offers.Overlay(form, done.Data, step);
         var sheet = new AgendaItemForm(new StepContext(Run, step, item) { Typed = call.Form }, call.Link.Item);
         var errors = new Errors([]);
-        sheet.FillHead(form, errors);
+        sheet.FillHeader(form, errors);
         sheet.FillCounts(form, withoutObjection: treatment == ItemTreatments.Block, errors);
         RefuseOn(errors);
 
@@ -117,7 +117,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
                 start[field] = value?.DeepClone();
             return;
         }
-        new AgendaItemForm(context with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(
+        new AgendaItemForm(context with { Typed = sitting.Form }, link.Item, isRestricted: true).FillHeader(
             start,
             new Errors([])
         );
@@ -139,13 +139,13 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
                 || link.Case != follow.Sitting
                 || Definition.Nodes.GetValueOrDefault(id) is not HumanStep step
                 || !WaitingVote.IsRestricted(State, step)
-                || Run.Corrections.SentAt(id) is not { } sent
+                || Run.Corrections.FindSentForm(id) is not { } sent
                 || TryToFollow(sent, follow, link, without: [])
             )
                 continue;
             // the counts may not fit the new roll, but the day and the place still follow
             TryToFollow(sent, follow, link, without: SittingFields.FromRoll);
-            Tell(
+            NotifyOfCorrectedMinutes(
                 id,
                 [visit.By],
                 link,
@@ -156,20 +156,20 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             );
         }
         foreach (var item in State.WorkItems.Values)
-            TellOfWaitingCount(item, follow);
+            NotifyAboutPendingCount(item, follow);
         return Accept(Nothing);
     }
 
     /// <summary>A count stays as its author has sent it until the second person has answered.</summary>
-    private void TellOfWaitingCount(WorkItem item, FollowSitting follow)
+    private void NotifyAboutPendingCount(WorkItem item, FollowSitting follow)
     {
         if (item.Pending is not { } count || Sitting.UnconfirmedAt(item) is not { } link || link.Case != follow.Sitting)
             return;
         var vote = new StepContext(Run, Definition.Step(item.Step), item);
-        if (!WaitingVote.IsRestricted(State, vote.Step) || JsonNode.DeepEquals(Of(follow.Before), Of(follow.After)))
+        if (!WaitingVote.IsRestricted(State, vote.Step) || JsonNode.DeepEquals(FactsOf(follow.Before), FactsOf(follow.After)))
             return;
         var label = vote.Step.Label;
-        Tell(
+        NotifyOfCorrectedMinutes(
             item.Step,
             [count.EnteredBy, count.Second],
             link,
@@ -181,10 +181,10 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             )
         );
 
-        JsonObject Of(JsonElement form) => FactsForNewEntry(vote, form, link.Item, new([]));
+        JsonObject FactsOf(JsonElement form) => FactsForNewEntry(vote, form, link.Item, new([]));
     }
 
-    private void Tell(string step, PersonId[] people, SittingLink sitting, Text words) =>
+    private void NotifyOfCorrectedMinutes(string step, PersonId[] people, SittingLink sitting, Text body) =>
         Emit(
             new NoticeSent(
                 step,
@@ -193,7 +193,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
                     $"Biên bản cuộc họp {sitting.Number} đã được sửa",
                     $"The minutes of meeting {sitting.Number} were corrected"
                 ),
-                words
+                body
             )
         );
 
@@ -202,10 +202,10 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         try
         {
             var change = new MeetingChange(follow.Before, follow.After, link.Item, WithoutObjection: false);
-            var values = Run.CorrectionCheck.FollowingMeeting(sent, change, CaseJson.Empty);
+            var values = Run.CorrectionCheck.FieldsChangedByMeeting(sent, change, CaseJson.Empty);
             var taken = FormFields.Build(values.EnumerateObject().Where(field => !without.Contains(field.Name)));
             return taken.GetPropertyCount() == 0
-                || Run.Corrections.Follow(new(sent.Done.Step, taken, follow.Reason) { By = By, IsFollowUp = true })
+                || Run.Corrections.ApplyFollowUp(new(sent.Done.Step, taken, follow.Reason) { By = By, IsFollowUp = true })
                     is Accepted;
         }
         catch (RefusedException)
@@ -219,7 +219,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     {
         var head = new JsonObject();
         var isRestricted = WaitingVote.IsRestricted(vote.Case, vote.Step);
-        new AgendaItemForm(vote with { Typed = meeting }, place, isBefore: isRestricted).FillHead(head, errors);
+        new AgendaItemForm(vote with { Typed = meeting }, place, isRestricted: isRestricted).FillHeader(head, errors);
         var shared = SittingFields.Shared.Where(field => vote.Step.Field(field) is not null);
         return new(shared.Select(field => KeyValuePair.Create(field, head[field]?.DeepClone())));
     }
@@ -228,7 +228,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     internal static JsonObject FactsForNewEntry(StepContext vote, JsonElement meeting, int place, Errors errors)
     {
         var shared = SharedFacts(vote, meeting, place, errors);
-        foreach (var field in SittingFields.OfConfirmation)
+        foreach (var field in SittingFields.ConfirmationFields)
             shared.Remove(field);
         return shared;
     }
@@ -244,7 +244,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         )
             return;
         var shared = JsonSerializer.SerializeToElement(FactsForNewEntry(context, meeting.Form, link.Item, new([])));
-        foreach (var field in FormFields.Differing(shared, data).Where(id => !Value.GetValue(shared, id).IsEmpty))
+        foreach (var field in FormFields.FindDifferingIds(shared, data).Where(id => !Value.GetValue(shared, id).IsEmpty))
             errors.Add(field, BelongsToMeeting(link));
     }
 

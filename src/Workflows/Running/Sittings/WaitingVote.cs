@@ -10,14 +10,14 @@ namespace Procedures.Running;
 public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
 {
     /// <summary>Whether a committee, and not a cell, may vote at a step.</summary>
-    public static bool IsAt(Node step) => step is HumanStep { Voters.IsCell: false };
+    public static bool IsCommitteeVote(Node step) => step is HumanStep { Voters.IsCell: false };
 
     /// <summary>
     /// A sitting's own form has no room for the names of a poll, so a poll joins only as a restricted item. A cell's meeting takes only
     /// ordinary votes for or against.
     /// </summary>
     public static bool MayJoin(CaseState @case, HumanStep step) =>
-        IsAt(step) ? step.FitsSittingForm || IsRestricted(@case, step) : step is Vote && !IsRestricted(@case, step);
+        IsCommitteeVote(step) ? step.FitsSittingForm || IsRestricted(@case, step) : step is Vote && !IsRestricted(@case, step);
 
     /// <summary>Whether the vote or its outcome is restricted.</summary>
     public static bool IsRestricted(CaseState @case, HumanStep step) =>
@@ -30,7 +30,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
 
     /// <summary>Whether a committee may use this open voting method: a show of hands, or a written vote.</summary>
     public static bool MayBeOpen(CaseState @case, HumanStep step, string form) =>
-        IsAt(step) && step.PermitsForm(form) && !IsRestricted(@case, step);
+        IsCommitteeVote(step) && step.PermitsForm(form) && !IsRestricted(@case, step);
 
     /// <summary>The body that was competent when the work opened; null where the competence table does not name the body.</summary>
     public static Seat? SeatWhenOpened(WorkItem item, HumanStep step) =>

@@ -37,12 +37,12 @@ public sealed record WrittenRound(
                 post.Organisation == committee && post.Role is Roles.CommitteeSecretary or Roles.StandingDeputySecretary
             );
 
-    public bool IsKeptBy(PersonId? person) =>
+    public bool IsManagedBy(PersonId? person) =>
         person == AskedBy.Person || Holders.Any(holder => holder.Person == person);
 
     /// <summary>Hides a member's answer from everybody except that member and the people who manage the round.</summary>
     public AskedMember ShownTo(PersonId viewer, AskedMember member) =>
-        IsKeptBy(viewer) || member.Person == viewer ? member : member with { Answer = null, Remark = null };
+        IsManagedBy(viewer) || member.Person == viewer ? member : member with { Answer = null, Remark = null };
 
     /// <summary>Builds the vote's complete form. A member who did not answer counts as absent.</summary>
     internal JsonElement SheetOn(DateOnly day)

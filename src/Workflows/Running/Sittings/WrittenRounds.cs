@@ -97,7 +97,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             ?? throw new RefusedException(Refusal.NotYours);
         var onPaper = member.Person != By.Person;
         var hasAnsweredDirectly = member is { Answer: not null, OnPaper: false };
-        RefuseUnless(!onPaper || round.IsKeptBy(By.Person) && !hasAnsweredDirectly, Refusal.NotYours);
+        RefuseUnless(!onPaper || round.IsManagedBy(By.Person) && !hasAnsweredDirectly, Refusal.NotYours);
         RefuseUnless(
             answer.Answer is WrittenRound.Agree or WrittenRound.Disagree or WrittenRound.Discuss,
             Refusal.Invalid("answer", "Đề nghị chọn một ý kiến.", "Choose an answer.")
@@ -139,7 +139,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     {
         if (State.WorkItems.GetValueOrDefault(stop.WorkItem) is not { InWriting: { } round } item)
             return Decision.Refuse(AnswersOver);
-        RefuseUnless(round.IsKeptBy(By.Person), Refusal.NotYours);
+        RefuseUnless(round.IsManagedBy(By.Person), Refusal.NotYours);
         RequireReason(stop.Reason);
         EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Cancelled the written vote."), stop.Reason.TrimOrNull());
         return Accept(Nothing);
@@ -155,7 +155,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     /// Updates the round's assignees and members. A member who has lost the seat is no longer asked, and that member's
     /// answer does not count.
     /// </summary>
-    private void FollowAskedMembers(WorkItem item)
+    private void UpdateAskedMembers(WorkItem item)
     {
         var round = item.InWriting!;
         var step = Definition.Step(item.Step);
@@ -226,7 +226,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     private void MoveLastDay(WorkItem item, WrittenRound round, Text words, string? reason = null)
     {
         Emit(new WrittenRoundChanged(item with { InWriting = round }, words, reason));
-        foreach (var closing in ClosingsOf(item))
+        foreach (var closing in ClosingTimersOf(item))
             Run.Reminders.Move(closing, round.Until.AddDays(1));
         if (State.Status != CaseStatus.Running)
             return;
@@ -244,12 +244,12 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         );
     }
 
-    private IEnumerable<Deadline> ClosingsOf(WorkItem item) =>
+    private IEnumerable<Deadline> ClosingTimersOf(WorkItem item) =>
         State.Deadlines.Values.Where(timer => timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id);
 
-    private void EndClosingOf(WorkItem item)
+    private void CancelClosingTimers(WorkItem item)
     {
-        foreach (var closing in ClosingsOf(item))
+        foreach (var closing in ClosingTimersOf(item))
             Run.Deadlines.Cancel(closing);
     }
 
@@ -328,7 +328,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
     private void EndRound(WorkItem item, Text words, string? reason = null)
     {
-        EndClosingOf(item);
+        CancelClosingTimers(item);
         var ordinary = item with
         {
             InWriting = null,
@@ -356,7 +356,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             && WaitingVote.MayBeOpen(State, step, VoteSheetFields.WrittenOpinion);
         if (item.InWriting is null || staysAsked)
             return;
-        EndClosingOf(item);
+        CancelClosingTimers(item);
         var words = new Text(
             "Thôi xin ý kiến bằng văn bản: phiên bản mới của quy trình không còn việc biểu quyết này.",
             "The written vote was cancelled, because it is not in the new version of the procedure."
@@ -371,6 +371,6 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     void IWaiting.OnPeopleChange(WorkItem item, string reason)
     {
         if (item.InWriting is not null)
-            FollowAskedMembers(item);
+            UpdateAskedMembers(item);
     }
 }

@@ -7,13 +7,13 @@ namespace Procedures.Running;
 /// <summary>Messages to other systems, and their answers.</summary>
 internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
 {
-    private const string MayNotLeave = "Bước này không gửi được: có nội dung không được đưa sang hệ thống khác.";
+    private const string RestrictedContentMessage = "Bước này không gửi được: có nội dung không được đưa sang hệ thống khác.";
 
     internal void Send(Token token, SendStep step)
     {
         if (!MaySend(step.Id, step.Sending))
         {
-            Run.Park(token, MayNotLeave);
+            Run.Park(token, RestrictedContentMessage);
             return;
         }
         Emit(MessageOf(Run.NextId(), step.Id, step.Sending));
@@ -24,7 +24,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
     {
         if (!MaySend(step.Id, step.Sending))
         {
-            Run.Park(token, MayNotLeave);
+            Run.Park(token, RestrictedContentMessage);
             return;
         }
         Run.WorkItems.Open(token, step, returned);
@@ -71,7 +71,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
         var values = new JsonObject();
         foreach (var field in sending.Fields)
             values[field.Id] = Values().GetValue(field.Path).ToJson();
-        return new(number, step, sending.Connection, sending.Fields, Settled.Recorded(values));
+        return new(number, step, sending.Connection, sending.Fields, Settled.SerializeRecord(values));
     }
 
     private DateOnly? AnswerDue(WorkItem item) =>

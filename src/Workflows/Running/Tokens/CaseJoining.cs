@@ -9,7 +9,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
     /// <summary>Returns the other open cases of this procedure about the same subject that the actor may know of.</summary>
     internal IEnumerable<CaseState> OpenAboutSameSubject() =>
         Run
-            .Periods.Others(null)
+            .Periods.OtherCases(null)
             .Where(earlier => earlier.Outcome is null)
             .Select(earlier => Facts.OtherCase(earlier.Id))
             .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Access.HasAccess(By.Person));
@@ -27,10 +27,10 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             ];
 
     /// <summary>Returns the open case whose number is in a field; null if the actor may not choose that case.</summary>
-    internal CaseId? JoinedAt(HumanStep step, string field, JsonElement data)
+    internal CaseId? FindCaseToJoin(HumanStep step, string field, JsonElement data)
     {
         var number = Value.GetValue(data, field).Print();
-        var others = IsAlike(step, field)
+        var others = OffersOtherSubjects(step, field)
             ? WaitingAtSameStep(step.Id).Select(other => (other.Id, other.Number))
             : OpenAboutSameSubject().Select(other => (other.Id, other.Number));
         return others.Where(other => other.Number == number).Select(other => (CaseId?)other.Id).FirstOrDefault();
@@ -40,36 +40,36 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
     /// Whether the field offers cases of other subjects. The chosen case gets only this case's name and organisation,
     /// not everything that was typed.
     /// </summary>
-    private static bool IsAlike(HumanStep step, string field) => step.Field(field)?.OptionsFrom == FormReader.Alike;
+    private static bool OffersOtherSubjects(HumanStep step, string field) => step.Field(field)?.OptionsFrom == FormReader.AlikeCasesSource;
 
     internal void HandOver(HumanStep step, string field, JsonElement data)
     {
-        if (JoinedAt(step, field, data) is { } other)
+        if (FindCaseToJoin(step, field, data) is { } other)
             Emit(
                 new PapersHandedOver(
                     other,
                     Value.GetValue(data, field).Print(),
-                    IsAlike(step, field)
+                    OffersOtherSubjects(step, field)
                         ? $"{Facts.Organisations.NameOf(State.Organisation)}: {State.Name}"
-                        : EntriesInWords()
+                        : EntriesAsText()
                 )
             );
     }
 
     /// <summary>Returns what was typed as text, field by field. Rows and files are left out.</summary>
-    private string EntriesInWords() =>
+    private string EntriesAsText() =>
         string.Join(
             "; ",
             State
                 .Visits.OrderBy(visit => visit.Value.Number)
                 .SelectMany(visit =>
                     Definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep step
-                        ? EntriesInWords(step, visit.Value.Data)
+                        ? EntriesAsText(step, visit.Value.Data)
                         : []
                 )
         );
 
-    private IEnumerable<string> EntriesInWords(HumanStep step, JsonElement data) =>
+    private IEnumerable<string> EntriesAsText(HumanStep step, JsonElement data) =>
         from field in step.Fields
         where
             field
@@ -79,7 +79,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
                     Type: not (FieldType.Repeat or FieldType.File or FieldType.Scores)
                 }
             && step.Outcomes.All(outcome => outcome.Joins != field.Id)
-        let words = Run.Names.WordsOf(field, Value.GetValue(data, field.Id))
+        let words = Run.Names.FormatValue(field, Value.GetValue(data, field.Id))
         where words.Length > 0
         select $"{field.Label.Vi}: {words}";
 

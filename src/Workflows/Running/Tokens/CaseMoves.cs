@@ -103,7 +103,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         }
         else
         {
-            Run.Interrupts.Record(interrupt, move, Run.Interrupts.Read(interrupt, move));
+            Run.Interrupts.Record(interrupt, move, Run.Interrupts.ValidateAndRead(interrupt, move));
         }
         Relocate(move.Organisation, move.On, new(move.Reason, IsByHand: true));
         if (interrupt?.GoTo is { } target)

@@ -82,7 +82,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
         var current = subject with { Name = record.Name, Facts = SubjectFacts.From(record) };
         // an applicant's case has no dates of membership until it has written into the register
         if (State.IsClosed || subject.Facts.State is null)
-            return subject.NamedAs(current);
+            return subject.WithNameOf(current);
         var known = subject.Facts;
         return current with
         {
@@ -97,7 +97,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
             return;
         var value = Values().GetValue(Definition.Title!);
         var isColumn = path.Length > 1;
-        Name(isColumn ? WordsOfRows(field, value.Items) : WordsOf(field, value));
+        SetTitle(isColumn ? FormatRows(field, value.Items) : FormatValue(field, value));
     }
 
     /// <summary>A case that is named after the members on its list gets their names as soon as it is opened for them.</summary>
@@ -105,7 +105,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
     {
         // an answer is named after its request
         if (Definition.RequestRole is RequestRole.Answers && State.Parent is { } request)
-            Name(request.Name);
+            SetTitle(request.Name);
         foreach (var item in State.WorkItems.Values)
         {
             if (item.Prefill is not { } form)
@@ -115,7 +115,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
             var rows = Value.GetValue(form, list.Id).Items.OfType<ObjectValue>().Take(MaxRowsInTitle);
             var members = rows.Select(row => Value.GetValue(row.Json, column.Id));
             // nobody has checked this form yet, so it must not reveal the name of somebody from elsewhere
-            Name(WordsOfRows(column, members.Where(BelongsHere)));
+            SetTitle(FormatRows(column, members.Where(BelongsHere)));
         }
     }
 
@@ -138,19 +138,19 @@ internal sealed class CaseNames(Run run) : RunPart(run)
         return isFound && path.All(part => part is { Private: false, Identity: false }) ? path : [];
     }
 
-    private string WordsOfRows(Field column, IEnumerable<Value> cells) =>
-        string.Join(", ", cells.Take(MaxRowsInTitle).Select(cell => WordsOf(column, cell)).Distinct());
+    private string FormatRows(Field column, IEnumerable<Value> cells) =>
+        string.Join(", ", cells.Take(MaxRowsInTitle).Select(cell => FormatValue(column, cell)).Distinct());
 
-    private void Name(string typed)
+    private void SetTitle(string typed)
     {
-        var words = typed.CollapseWhitespace();
-        if (words.Length > MaxTitleLength)
-            words = words[..MaxTitleLength].TrimEnd() + "…";
-        if (words.Length > 0 && words != State.Title)
-            Emit(new CaseNamed(words));
+        var title = typed.CollapseWhitespace();
+        if (title.Length > MaxTitleLength)
+            title = title[..MaxTitleLength].TrimEnd() + "…";
+        if (title.Length > 0 && title != State.Title)
+            Emit(new CaseNamed(title));
     }
 
-    internal string WordsOf(Field field, Value value) => FieldPrinter.Print(Run, Values(), field, value).Vi;
+    internal string FormatValue(Field field, Value value) => FieldPrinter.Print(Run, Values(), field, value).Vi;
 
     internal void LookUpSubject()
     {

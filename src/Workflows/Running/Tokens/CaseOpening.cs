@@ -65,7 +65,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         Run.Settle();
         Run.Names.NameAfterFirstForm();
         Run.Requests.Begin(open);
-        Run.Periods.AwaitClosing();
+        Run.Periods.ScheduleClosing();
         if (!State.IsClosed)
             Run.HeldSanctions.WatchSanctions();
         if (!State.IsClosed)
@@ -88,7 +88,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             )
         );
         if (
-            Facts.Competence.Refusal(
+            Facts.Competence.FindRefusal(
                 Definition.Matter,
                 open.Organisation,
                 Today,
@@ -140,7 +140,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         // the campaign's launch has already decided the subjects and the year
         if (open.Parent is not null)
             return open.Occasion;
-        var occasion = open.Occasion ?? check.ByHand(open.Period);
+        var occasion = open.Occasion ?? check.ManualOccasion(open.Period);
         if (open.Occasion is { } suggested && !check.IsInScope(suggested.Period))
             occasion = null;
         // the register may not have the record yet
@@ -180,7 +180,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         var tree = Facts.Organisations;
         if (!tree.IsWithin(State.Organisation, office, Today) || OrganisationTypes.IsCell(tree.TypeAt(office, Today)))
             return given;
-        return FormFields.Over(
+        return FormFields.Overlay(
             given,
             JsonSerializer.SerializeToElement(new Dictionary<string, int> { [field] = office.Value })
         );

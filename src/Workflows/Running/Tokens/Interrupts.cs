@@ -18,7 +18,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
                 "The case can no longer be withdrawn at this step."
             )
         );
-        Record(interrupt!, withdraw, Read(interrupt!, withdraw));
+        Record(interrupt!, withdraw, ValidateAndRead(interrupt!, withdraw));
         if (interrupt!.GoTo is { } target)
             StartAgainAt(interrupt, target);
         else
@@ -38,13 +38,13 @@ internal sealed class Interrupts(Run run) : RunPart(run)
                 "This does not apply at the current step."
             )
         );
-        var data = Read(interrupt!, raise);
+        var data = ValidateAndRead(interrupt!, raise);
         Record(interrupt!, raise, data);
         var isReturn = Definition.RequestRole is RequestRole.Answers;
         if (interrupt!.GoTo is { } target)
             StartAgainAt(interrupt, target, isReturn ? new(interrupt.Id, By.Name, raise.Reason.Trim(), Now) : null);
         else
-            Run.ComputedDates.FollowData(interrupt.Id, raise.Reason);
+            Run.ComputedDates.RecomputeAfterDataChange(interrupt.Id, raise.Reason);
         Run.Settle();
         // the tokens have settled, so the case is suspended where they are now
         if (interrupt.SuspendsUntil is { } until && !State.IsClosed)
@@ -103,7 +103,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
     }
 
     /// <summary>Checks the actor's permission and the form, and returns the data to store.</summary>
-    internal JsonElement Read(Interrupt interrupt, InterruptCommand command)
+    internal JsonElement ValidateAndRead(Interrupt interrupt, InterruptCommand command)
     {
         RequireReason(command.Reason);
         RequirePast(command.On);

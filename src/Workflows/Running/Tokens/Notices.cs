@@ -67,14 +67,14 @@ internal sealed class Notices(Run run) : RunPart(run)
     internal void NotifyHandlers(string notice, Text subject, Text body)
     {
         var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees);
-        Emit(new NoticeSent(notice, Recipient.Handlers(handlers), subject, body));
+        Emit(new NoticeSent(notice, Recipient.FromAssigneesAsHandlers(handlers), subject, body));
     }
 
     internal void Notify(Token token, NoticeStep notice)
     {
         if (notice.Each is { } rows)
             foreach (var row in Values().GetValue(rows).Items)
-                Send(token, notice, Values().InRow(Condition.Row(row)));
+                Send(token, notice, Values().InRow(Condition.AsRow(row)));
         else
             Send(token, notice, row: null);
     }

@@ -24,7 +24,7 @@ public static class Openings
 {
     /// <param name="subject">the subject, with today's facts from the register</param>
     /// <param name="since">the procedure's first day; periods that ended before it are skipped</param>
-    /// <param name="had">whether the subject has already had a case for a period; such periods are skipped</param>
+    /// <param name="hasHadCase">whether the subject has already had a case for a period; such periods are skipped</param>
     public static DueOccasions Due(
         Definition definition,
         Facts facts,
@@ -32,12 +32,12 @@ public static class Openings
         OrganisationId organisation,
         Instant now,
         DateOnly since,
-        Func<string, bool> had
+        Func<string, bool> hasHadCase
     )
     {
         try
         {
-            return new([.. new OpeningCheck(definition, facts, subject, organisation, now).Due(since, had)], []);
+            return new([.. new OpeningCheck(definition, facts, subject, organisation, now).Due(since, hasHadCase)], []);
         }
         catch (FactMissing missing)
         {
@@ -70,7 +70,7 @@ public static class Openings
     {
         try
         {
-            return OpeningCheck.OfNobody(definition, facts, now).Suggests(period);
+            return OpeningCheck.WithoutSubject(definition, facts, now).Suggests(period);
         }
         catch (Exception unknown) when (unknown is FactMissing or Rules.RuleFaultException)
         {
@@ -112,7 +112,7 @@ public static class Openings
     {
         try
         {
-            return OpeningCheck.OfNobody(definition, facts, now).Periods(ofOrganisations);
+            return OpeningCheck.WithoutSubject(definition, facts, now).Periods(ofOrganisations);
         }
         catch (FactMissing)
         {
@@ -128,7 +128,7 @@ public static class Openings
     {
         try
         {
-            return OpeningCheck.OfNobody(definition, facts, now).OpenPeriods();
+            return OpeningCheck.WithoutSubject(definition, facts, now).OpenPeriods();
         }
         catch (FactMissing)
         {
@@ -147,7 +147,7 @@ internal sealed class OpeningCheck(
 )
 {
     /// <summary>Creates a check without a real subject, for questions whose answer is the same for everybody.</summary>
-    public static OpeningCheck OfNobody(Definition definition, Facts facts, Instant now) =>
+    public static OpeningCheck WithoutSubject(Definition definition, Facts facts, Instant now) =>
         new(
             definition,
             facts,
@@ -164,8 +164,8 @@ internal sealed class OpeningCheck(
         );
 
     /// <summary>Returns the occasions to open today: their day has come, and they may still be entered.</summary>
-    public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> had) =>
-        Due(OpeningsForSubject.Where(opening => opening.Suggest is null), since, had).Select(due => due.Occasion);
+    public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> hasHadCase) =>
+        Due(OpeningsForSubject.Where(opening => opening.Suggest is null), since, hasHadCase).Select(due => due.Occasion);
 
     public IEnumerable<Suggestion> Suggested(DateOnly since)
     {
@@ -184,10 +184,10 @@ internal sealed class OpeningCheck(
             if (to.At is { } at)
                 yield return new(
                     occasion,
-                    Merge.Fill(WordsFor(to.Role!, opening), values),
+                    Merge.Fill(SuggestionTextFor(to.Role!, opening), values),
                     to.Role!,
                     at,
-                    Launch.ValuesOf(opening.Suggest.Data, values)
+                    Launch.EvaluateAll(opening.Suggest.Data, values)
                 );
         }
     }
@@ -196,7 +196,7 @@ internal sealed class OpeningCheck(
     /// Returns the text of a suggestion. Only an inspection post may know every sanction, so other posts get a neutral
     /// text if the reason depends on one.
     /// </summary>
-    private Text WordsFor(string role, Opening opening)
+    private Text SuggestionTextFor(string role, Opening opening)
     {
         var mayKnow = facts.AreSimulated || facts.Organisations.Roles.IsInspection(role);
         return mayKnow || !SanctionWords.DependsOnSanction(opening.Scope, definition)
@@ -222,7 +222,7 @@ internal sealed class OpeningCheck(
             suggested
                 .Index()
                 .SelectMany(indexed =>
-                    Near(indexed.Item.Every)
+                    PeriodsAroundToday(indexed.Item.Every)
                         .Where(period => IsOpen(indexed.Item, CreateOccasion(indexed.Item, period)))
                         .Select(period => $"{indexed.Index}/{period?.Id}")
                 )
@@ -245,7 +245,7 @@ internal sealed class OpeningCheck(
         ];
         var near = openings
             .SelectMany(opening =>
-                Near(opening.Every).OfType<Period>().Select(period => (Opening: opening, Period: period))
+                PeriodsAroundToday(opening.Every).OfType<Period>().Select(period => (Opening: opening, Period: period))
             )
             .ToArray();
         // an organisation with its own working calendar may have different days
@@ -277,17 +277,17 @@ internal sealed class OpeningCheck(
     private IEnumerable<(Opening Opening, Occasion Occasion)> Due(
         IEnumerable<Opening> openings,
         DateOnly since,
-        Func<string, bool> had
+        Func<string, bool> hasHadCase
     )
     {
         foreach (var opening in openings)
-        foreach (var occasion in OfRecords(opening).Where(occasion => IsOpen(opening, occasion)))
+        foreach (var occasion in OccasionsOfRecords(opening).Where(occasion => IsOpen(opening, occasion)))
             yield return (opening, occasion);
 
         foreach (var opening in openings.Where(opening => opening.Records is null))
-        foreach (var period in Near(opening.Every))
+        foreach (var period in PeriodsAroundToday(opening.Every))
         {
-            if (period?.End < since || period is not null && opening.Once.IsEmpty && had(period.Id))
+            if (period?.End < since || period is not null && opening.Once.IsEmpty && hasHadCase(period.Id))
                 continue;
             // a suggestion's days are the same for every subject, so they are checked before the register is read
             if (opening.Suggest is not null && !IsOpen(opening, DaysOf(opening, period)) || !IsInScope(opening, period))
@@ -298,7 +298,7 @@ internal sealed class OpeningCheck(
         }
     }
 
-    private IEnumerable<Occasion> OfRecords(Opening opening) =>
+    private IEnumerable<Occasion> OccasionsOfRecords(Opening opening) =>
         opening.Records is not { } kind
             ? []
             : TrialRun(null)
@@ -315,9 +315,9 @@ internal sealed class OpeningCheck(
     /// Returns the occasion of a case that is opened by hand, for the current or the named period; null if no opening
     /// applies to this subject.
     /// </summary>
-    public Occasion? ByHand(string? period)
+    public Occasion? ManualOccasion(string? period)
     {
-        if (OpeningsForSubject.SelectMany(OfRecords).FirstOrDefault() is { } ofRecord)
+        if (OpeningsForSubject.SelectMany(OccasionsOfRecords).FirstOrDefault() is { } ofRecord)
             return ofRecord;
         foreach (var opening in OpeningsForSubject.Where(opening => opening.Records is null))
         {
@@ -330,7 +330,7 @@ internal sealed class OpeningCheck(
 
     /// <summary>The running period, or the one that is named; null: there is none of that name.</summary>
     public Occasion? FindOccasion(Recurrence every, string? period) =>
-        (period is null ? every.On(Today, Values(Today)) : every.Named(period, Values(Today))) is { } found
+        (period is null ? every.PeriodOn(Today, Values(Today)) : every.FindPeriod(period, Values(Today))) is { } found
             ? new Occasion(found)
             : null;
 
@@ -343,7 +343,7 @@ internal sealed class OpeningCheck(
     private bool IsInScope(Opening opening, Period? period)
     {
         if (opening.Records is not null)
-            return OfRecords(opening).Any();
+            return OccasionsOfRecords(opening).Any();
         if (period is null)
             return Holds(opening, Today, null);
         if (opening.OfOrganisations && facts.Organisations.Find(Place)?.Dissolved < period.End)
@@ -396,16 +396,16 @@ internal sealed class OpeningCheck(
     }
 
     /// <summary>Returns the periods around today. A case may be entered after its period ends, or open before its period begins.</summary>
-    public IEnumerable<Period?> Near(Recurrence? every)
+    public IEnumerable<Period?> PeriodsAroundToday(Recurrence? every)
     {
         if (every is null)
             return [null];
         var values = Values(Today);
-        var running = every.On(Today, values);
+        var running = every.PeriodOn(Today, values);
         if (running is null)
             return [];
-        var next = every.On(running.End.AddDays(1), values);
-        return [every.On(running.Start.AddDays(-1), values), running, next, every.On(next!.End.AddDays(1), values)];
+        var next = every.PeriodOn(running.End.AddDays(1), values);
+        return [every.PeriodOn(running.Start.AddDays(-1), values), running, next, every.PeriodOn(next!.End.AddDays(1), values)];
     }
 
     public CaseValues Values(DateOnly on, Occasion? occasion = null) => ValuesOf(TrialRun(occasion), on);

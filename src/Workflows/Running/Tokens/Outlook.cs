@@ -18,7 +18,7 @@ public sealed record ExpectedMember(PersonId Person, string Name, ImmutableArray
 /// </summary>
 public sealed class Outlook(Definition definition, Facts facts, OrganisationId organisation, Instant now)
 {
-    private const string OfOrganisation = "organisation.";
+    private const string OrganisationPrefix = "organisation.";
 
     private readonly OpeningCheck check = new(
         definition,
@@ -47,22 +47,22 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
     /// <summary>Whether the type of an organisation alone says if it is in scope.</summary>
     public static bool IsByType(Opening opening) =>
         opening.OfOrganisations
-        && opening.Scope.References.All(reference => reference.IsRule || reference.Name == $"{OfOrganisation}type");
+        && opening.Scope.References.All(reference => reference.IsRule || reference.Name == $"{OrganisationPrefix}type");
 
     /// <summary>Returns the values of an organisation's records from which the planned day is counted, such as its meeting day.</summary>
-    public static IEnumerable<(string Kind, string Value)> RecordsPlanning(Opening opening) =>
+    public static IEnumerable<(string Kind, string Value)> RecordValuesForPlannedDay(Opening opening) =>
         from reference in opening.Planned?.References ?? []
         from kind in RecordKinds.All
         where kind.OfOrganisations
         from value in kind.Values
-        where reference.Name == OfOrganisation + value.Id
+        where reference.Name == OrganisationPrefix + value.Id
         select (kind.Id, value.Id);
 
     /// <summary>Whether the workflow records a congress, and so begins a new term.</summary>
-    public static bool BeginsTerm(Definition definition) => Records(definition, RecordKinds.Congress, "termUntil");
+    public static bool BeginsTerm(Definition definition) => WritesRecordValue(definition, RecordKinds.Congress, "termUntil");
 
     /// <summary>Whether a step of the workflow writes this value of a kind of record.</summary>
-    public static bool Records(Definition definition, string kind, string value) =>
+    public static bool WritesRecordValue(Definition definition, string kind, string value) =>
         definition
             .Nodes.Values.OfType<RegisterChange>()
             .SelectMany(change => change.Effects)
@@ -74,7 +74,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
             );
 
     /// <summary>Whether the workflow's first form begins with members from the register.</summary>
-    public static bool ListsMembers(Definition definition) => ListOf(definition) is not null;
+    public static bool ListsMembers(Definition definition) => FindMemberList(definition) is not null;
 
     /// <summary>Returns the members of those of the organisations that are cells.</summary>
     public static MemberRecord[] MembersOf(Facts facts, IEnumerable<OrganisationId> organisations, DateOnly on)
@@ -87,7 +87,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
     public IEnumerable<Period> Periods(Recurrence every, DateOnly from, DateOnly to)
     {
         var values = check.Values(now.Day);
-        for (var day = from; day <= to && every.On(day, values) is { } period; day = period.End.AddDays(1))
+        for (var day = from; day <= to && every.PeriodOn(day, values) is { } period; day = period.End.AddDays(1))
             yield return period;
     }
 
@@ -95,7 +95,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
     public IEnumerable<Period> NearPeriods() =>
         definition
             .Start.Openings.Where(opening => opening.Suggest is null)
-            .SelectMany(opening => check.Near(opening.Every))
+            .SelectMany(opening => check.PeriodsAroundToday(opening.Every))
             .OfType<Period>();
 
     /// <summary>Whether the organisation is in the opening's scope today.</summary>
@@ -120,7 +120,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
     /// <param name="within">only the members of this organisation</param>
     public ImmutableArray<ExpectedMember> Members(Period period, OrganisationId within)
     {
-        if (ListOf(definition) is not var (field, members))
+        if (FindMemberList(definition) is not var (field, members))
             return [];
         var asked = field.Fields.Where(column =>
             column is { ReadOnly: false, Private: false, Identity: false } && members.With.ContainsKey(column.Id)
@@ -142,12 +142,12 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
         return
         [
             .. rows.OfType<ObjectValue>()
-                .Select(row => (byPerson[Value.GetValue(row.Json, MembersTerm.Member).Whole!.Value], row.Json)),
+                .Select(row => (byPerson[Value.GetValue(row.Json, MembersTerm.MemberColumn).Whole!.Value], row.Json)),
         ];
     }
 
     /// <summary>A list that is restricted, or that could reveal a sanction, is left out.</summary>
-    private static (Field Field, MembersTerm Members)? ListOf(Definition definition)
+    private static (Field Field, MembersTerm Members)? FindMemberList(Definition definition)
     {
         if (definition.FirstHumanStep() is not { } step || step.Class?.IsNeedToKnow() == true)
             return null;

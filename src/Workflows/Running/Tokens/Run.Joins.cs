@@ -11,7 +11,7 @@ internal sealed partial class Run
     /// <summary>
     /// Fires one join, if any is ready. Its tokens merge into one. If the join ends the scope, that token continues in the parent scope.
     /// </summary>
-    private bool Join()
+    private bool TryFireJoin()
     {
         foreach (
             var atJoin in State
@@ -33,7 +33,7 @@ internal sealed partial class Run
                 JoinMode.WaitAllActive => coming.Length == 0,
                 // After a return into one branch, the fork is no longer open, so no other branch will come.
                 JoinMode.WaitAll => arrived.Select(token => token.Via).Distinct().Count()
-                    >= definition.Map.Incoming(node)
+                    >= definition.Map.CountIncoming(node)
                     || (!BranchesMeetAt(scope, node) && coming.Length == 0),
                 JoinMode.WaitAny => true,
             };
@@ -84,11 +84,11 @@ internal sealed partial class Run
 
     private bool BranchesMeetAt(int scope, string join) => scope != 0 && definition.Forks.Gathers(ForkOf(scope), join);
 
-    private bool ScopeEndsAt(int scope, string join) => scope != 0 && definition.Forks.Ends(ForkOf(scope), join);
+    private bool ScopeEndsAt(int scope, string join) => scope != 0 && definition.Forks.EndsScope(ForkOf(scope), join);
 
     /// <summary>Whether a token of the scope can come to the join, by lines and returns, without leaving the scope on the way.</summary>
     private bool CanComeTo(string join, string from, int scope) =>
-        scope == 0 ? definition.Map.CanReach(from, join) : definition.Forks.CanComeTo(ForkOf(scope), from, join);
+        scope == 0 ? definition.Map.CanReach(from, join) : definition.Forks.CanReachJoin(ForkOf(scope), from, join);
 
     /// <summary>Whether a scope is the other one or is inside it. Everything is inside scope 0.</summary>
     internal bool IsWithin(int scope, int outer)

@@ -21,7 +21,7 @@ internal sealed partial class Run
             while (!State.IsClosed && arrivals.TryDequeue(out var arrival))
                 if (State.Tokens.TryGetValue(arrival.Token, out var token))
                     ArriveOrPark(token, arrival.Returned);
-        } while (!State.IsClosed && Join());
+        } while (!State.IsClosed && TryFireJoin());
         if (!State.IsClosed && State.Tokens.IsEmpty)
             Finish("ended", withdrawn: false);
     }
@@ -107,8 +107,8 @@ internal sealed partial class Run
     private void ArriveOrPark(Token token, Returned? returned)
     {
         var stateBefore = State;
-        var count = events.Count;
-        var waiting = arrivals.Count;
+        var eventCountBefore = events.Count;
+        var arrivalCountBefore = arrivals.Count;
         try
         {
             Arrive(token, returned);
@@ -116,8 +116,8 @@ internal sealed partial class Run
         catch (RuleFaultException fault)
         {
             State = stateBefore;
-            events.Count = count;
-            var others = arrivals.Take(waiting).ToArray();
+            events.Count = eventCountBefore;
+            var others = arrivals.Take(arrivalCountBefore).ToArray();
             arrivals.Clear();
             foreach (var other in others)
                 arrivals.Enqueue(other);
@@ -155,7 +155,7 @@ internal sealed partial class Run
         IsSkipped(node, returned: null) ? [Node.Skipped] : node.ChooseRoute(Values());
 
     /// <summary>Records the route that the token takes, and leaves by one port or by several at once.</summary>
-    internal void Take(Token token, ImmutableArray<string> ports)
+    internal void TakeRoute(Token token, ImmutableArray<string> ports)
     {
         foreach (var port in ports)
             Emit(new RouteTaken(token.Node, port));

@@ -11,11 +11,11 @@ internal sealed class Sequels(Run run) : RunPart(run)
         foreach (var sequel in sequels)
         foreach (
             var row in sequel.Each is { } path
-                ? values.GetValue(path).Items.Select(item => values.InRow(Condition.Row(item)))
+                ? values.GetValue(path).Items.Select(item => values.InRow(Condition.AsRow(item)))
                 : [values]
         )
             if (sequel.When?.Holds(row) != false && SubjectOf(sequel, row) is (var subject, var at))
-                Emit(new OtherOpened(step, sequel.Procedure, at, subject, Launch.ValuesOf(sequel.Data, row)));
+                Emit(new OtherOpened(step, sequel.Procedure, at, subject, Launch.EvaluateAll(sequel.Data, row)));
     }
 
     private (Subject Subject, OrganisationId At)? SubjectOf(Sequel sequel, IValues values)

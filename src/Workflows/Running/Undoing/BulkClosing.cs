@@ -6,8 +6,8 @@ namespace Procedures.Running;
 /// <summary>Closes a case as one of many, and undoes that. Closing does nothing that cannot be undone.</summary>
 internal sealed class BulkClosing(Run run) : RunPart(run)
 {
-    private const string Closed = "Hồ sơ đã đóng.";
-    private const string Undone = "Hoàn tác việc đóng hồ sơ.";
+    private const string ClosedReason = "Hồ sơ đã đóng.";
+    private const string UndoneReason = "Hoàn tác việc đóng hồ sơ.";
 
     private ImmutableHashSet<string> SecretSteps => Definition.SecretStepsIn(State);
 
@@ -29,14 +29,14 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
         RefuseUnless(!visibleWork.Any(HasInvitedPeople), ClosingRefusals.MeetingIsConvened);
         if (close.Reason == ClosingReasons.OpenedByMistake)
         {
-            RefuseUnless(Definition.AllowsDiscarding, ClosingRefusals.MustCount);
-            RefuseUnless(!HasPapersOrRegisterChanges(), ClosingRefusals.HasTraces);
+            RefuseUnless(Definition.AllowsDiscarding, ClosingRefusals.DiscardingNotAllowed);
+            RefuseUnless(!HasPapersOrRegisterChanges(), ClosingRefusals.HasPapersOrRegisterChanges);
         }
 
         Emit(new ClosedInBulk(close.Closing, close.Reason, close.Note.TrimOrNull()));
         // The usual end of a work item would also end its sub-cases for good. Here each of them is closed by its own command.
         foreach (var item in State.WorkItems.Values)
-            Emit(new WorkItemClosed(item.Id, item.Step, Closed));
+            Emit(new WorkItemClosed(item.Id, item.Step, ClosedReason));
         // This includes the spans that would outlive the case, so that nobody is reminded of it again.
         foreach (var deadline in State.Deadlines.Values)
             Run.Deadlines.Cancel(deadline);
@@ -56,19 +56,19 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
         RefuseUnless(!Run.SubjectChanges.HasMissedDeath(), ClosingRefusals.SubjectDied);
 
         Emit(new ClosingUndone(undo.Closing));
-        Run.Undoing.Restore(null, entry.Number, Undone, item => item);
-        Run.Disturbances.FollowCalendar(Undone);
+        Run.Undoing.Restore(null, entry.Number, UndoneReason, item => item);
+        Run.Disturbances.FollowCalendar(UndoneReason);
         Run.Deadlines.SkipMissedReminders();
         // If the time for entering a period has run out in the meantime, the case must not end again at once.
         if (State.Deadlines.Values.Any(timer => timer.Reminder == Deadline.Closing && timer.Due < Today))
-            Run.Periods.AwaitClosing();
-        return Run.Rerouting.RerouteWork(new RerouteWork(Undone) { By = By, Moved = true });
+            Run.Periods.ScheduleClosing();
+        return Run.Rerouting.RerouteWork(new RerouteWork(UndoneReason) { By = By, Moved = true });
     }
 
     /// <summary>Whether closing the task would cancel an invitation. That email could not be undone.</summary>
     private bool HasInvitedPeople(WorkItem item) =>
         Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step
-        && !step.Abandon(new StepContext(Run, step, item), Closed).IsEmpty;
+        && !step.Abandon(new StepContext(Run, step, item), ClosedReason).IsEmpty;
 
     /// <summary>Whether the case has a paper in force or has written into the register. What secret steps did is not looked at.</summary>
     private bool HasPapersOrRegisterChanges()

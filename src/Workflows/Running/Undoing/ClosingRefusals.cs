@@ -3,8 +3,8 @@ namespace Procedures.Running;
 /// <summary>Why one case is left out of a closing, or of its undo. The sentences are shown beside the case in a list.</summary>
 public static class ClosingRefusals
 {
-    private const string CannotClose = "cannot-close";
-    private const string CannotUndo = "cannot-undo-closing";
+    private const string CannotCloseCode = "cannot-close";
+    private const string CannotUndoCode = "cannot-undo-closing";
 
     public static readonly Refusal NotResponsible = new(
         Refusal.NotAllowed.Code,
@@ -19,57 +19,57 @@ public static class ClosingRefusals
     );
 
     public static readonly Refusal HasOpenSubCases = new(
-        CannotClose,
+        CannotCloseCode,
         "Còn hồ sơ cấp dưới không đóng trong lần này.",
         "Some of its sub-cases would remain open."
     );
 
     public static readonly Refusal IsLaunching = new(
-        CannotClose,
+        CannotCloseCode,
         "Đợt chưa mở xong các hồ sơ cấp dưới.",
         "Its campaign has not opened all its cases yet."
     );
 
     public static readonly Refusal OpenedByAnother = new(
-        CannotClose,
+        CannotCloseCode,
         "Hồ sơ do hồ sơ khác mở. Đề nghị điều chỉnh phạm vi ở hồ sơ đó, hoặc chọn lý do khác.",
         "This is a sub-case. Adjust the scope of its parent case, or choose another reason."
     );
 
     public static readonly Refusal ParentIsClosed = new(
-        CannotUndo,
+        CannotUndoCode,
         "Hồ sơ đã mở hồ sơ này vẫn đang đóng. Đề nghị hoàn tác hồ sơ đó trước.",
         "The parent case is still closed. Reopen it first."
     );
 
     public static readonly Refusal NoLongerAsked = new(
-        CannotUndo,
+        CannotUndoCode,
         "Hồ sơ đã mở hồ sơ này không chờ kết quả nữa.",
         "The parent case is no longer waiting for this case."
     );
 
     internal static readonly Refusal NeedToKnow = new(
-        CannotClose,
+        CannotCloseCode,
         "Hồ sơ hạn chế người biết chỉ kết thúc theo quy trình.",
         "A restricted case can only be closed through its workflow."
     );
 
-    internal static Refusal InProgress(Text wordsOfPage) => new(CannotClose, wordsOfPage.Vi, wordsOfPage.En);
+    internal static Refusal InProgress(Text statusText) => new(CannotCloseCode, statusText.Vi, statusText.En);
 
     internal static readonly Refusal MeetingIsConvened = new(
-        CannotClose,
+        CannotCloseCode,
         "Đã gửi giấy mời cho một cuộc họp sắp tới.",
         "Invitations have been sent for an upcoming meeting."
     );
 
-    internal static readonly Refusal MustCount = new(
-        CannotClose,
+    internal static readonly Refusal DiscardingNotAllowed = new(
+        CannotCloseCode,
         "Quy trình này không cho hủy hồ sơ. Đề nghị chọn lý do khác.",
         "This procedure does not allow a case to be discarded. Choose another reason."
     );
 
-    internal static readonly Refusal HasTraces = new(
-        CannotClose,
+    internal static readonly Refusal HasPapersOrRegisterChanges = new(
+        CannotCloseCode,
         "Hồ sơ đã có văn bản hoặc đã ghi vào sổ. Đề nghị hủy riêng hồ sơ này, hoặc chọn lý do khác.",
         "The case has issued a paper or updated the register. Discard it separately, or choose another reason."
     );
@@ -89,13 +89,13 @@ public static class ClosingRefusals
     );
 
     internal static readonly Refusal Corrected = new(
-        CannotUndo,
+        CannotUndoCode,
         "Hồ sơ đã được đính chính sau khi đóng.",
         "The case was corrected after it was closed."
     );
 
     internal static readonly Refusal SubjectDied = new(
-        CannotUndo,
+        CannotUndoCode,
         "Người có hồ sơ đã từ trần.",
         "The person concerned has died."
     );

@@ -10,12 +10,12 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
 {
     private const string DiedReason = "Sổ đảng viên ghi đồng chí đã từ trần.";
 
-    internal Decision FollowLife()
+    internal Decision SyncDeathWithRegister()
     {
         if (Concerned is null)
             return Accept(Nothing);
         if (!State.IsClosed && HasMissedDeath())
-            return EndByDeath();
+            return HandleDeath();
         if (!IsDead && NoteOfDeath() is { } note)
             return UndoDeath(note.Number);
         return Accept(Nothing);
@@ -29,8 +29,8 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
     /// <summary>The entry that recorded the death in the case; null if there is none, or if it was undone.</summary>
     private CaseEntry? NoteOfDeath()
     {
-        var lastNote = Facts.History().LastOrDefault(entry => entry.Events.Only<DeathNoted>().Any());
-        return lastNote?.Events.Only<DeathNoted>() is [{ IsUndone: false }] ? lastNote : null;
+        var lastNote = Facts.History().LastOrDefault(entry => entry.Events.OfKind<DeathNoted>().Any());
+        return lastNote?.Events.OfKind<DeathNoted>() is [{ IsUndone: false }] ? lastNote : null;
     }
 
     private bool HasNotedDeathItself =>
@@ -43,7 +43,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
     /// Handles the subject's death. The workflow may say what follows. Otherwise a restricted case is suspended for
     /// its handlers to decide, because it may have to continue. Any other case ends.
     /// </summary>
-    private Decision EndByDeath()
+    private Decision HandleDeath()
     {
         Emit(new DeathNoted(IsUndone: false));
         var isRunning = State.Status == CaseStatus.Running;
@@ -81,18 +81,18 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
     /// Handles a death that was recorded by mistake. If people have acted since, their work stays. Otherwise the case
     /// returns to its earlier state.
     /// </summary>
-    private Decision UndoDeath(int note)
+    private Decision UndoDeath(int deathEntry)
     {
         const string Reason = "Việc từ trần đã ghi nhầm.";
         Emit(new DeathNoted(IsUndone: true));
         if (
-            Run.EventsSince(note + 1)
+            Run.EventsSince(deathEntry + 1)
                 .Any(@event =>
                     @event is CaseResumed or WorkItemCompleted or InterruptRaised or CaseFinished or CaseMigrated
                 )
         )
             return Accept(Nothing);
-        Run.Undoing.Rewind(null, note, Reason, item => item);
+        Run.Undoing.Rewind(null, deathEntry, Reason, item => item);
         return Run.Rerouting.RerouteWork(new RerouteWork(Reason) { By = By });
     }
 

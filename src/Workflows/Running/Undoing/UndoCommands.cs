@@ -7,7 +7,7 @@ public sealed record Discard(string? Reason) : CaseCommand;
 /// <summary>The level above voids a step and all that followed it. The step is due again, in a closed case too.</summary>
 public sealed record ReopenFrom(string Step, string? Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
+    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
 }
 
 /// <summary>The register has noted the death of the case's subject, or has undone that note. The state decides which.</summary>

@@ -29,13 +29,13 @@ public sealed class UndoRights(
         && history.All(entry => entry.Person is null || entry.Person == person || !entry.Events.Any(IsAct));
 
     /// <summary>Whether discarding needs a reason. It always does after a launch, because others work in the sub-cases.</summary>
-    public bool NeedsReason => !IsAloneInIt || history.Any(entry => entry.Events.Only<CampaignLaunched>().Any());
+    public bool NeedsReason => !IsAloneInIt || history.Any(entry => entry.Events.OfKind<CampaignLaunched>().Any());
 
     public bool MayDiscard =>
         IsDiscardable && person != @case.Subject.Person && (IsAloneInIt || Oversees(since: 1, fromAbove: false));
 
     /// <summary>The closing in bulk by which the case is closed now; null if it is open or has ended in another way.</summary>
-    public Guid? Closing => ClosingEntry?.Events.Only<ClosedInBulk>()[0].Closing;
+    public Guid? Closing => ClosingEntry?.Events.OfKind<ClosedInBulk>()[0].Closing;
 
     /// <summary>Whether the person is responsible for the case and for the organisation whose officer has closed it.</summary>
     public bool MayUndoClosing =>
@@ -54,7 +54,7 @@ public sealed class UndoRights(
     internal CaseEntry? ClosingEntry =>
         ClosingReasons.Find(@case) is null
             ? null
-            : history.LastOrDefault(entry => entry.Events.Only<ClosedInBulk>().Any());
+            : history.LastOrDefault(entry => entry.Events.OfKind<ClosedInBulk>().Any());
 
     /// <summary>The steps from which the person may reopen the case, in the order in which they were done.</summary>
     public IEnumerable<string> Reopenable =>
@@ -86,7 +86,7 @@ public sealed class UndoRights(
         var hasWorkflowChanged = Migrations
             .After(visit.Number, history)
             .Any(migrated => migrated.HasChanged(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
-        return hasWorkflowChanged || Since(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
+        return hasWorkflowChanged || EventsSince(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
             ? new(
                 "cannot-reopen",
                 "Sau bước này hồ sơ đã phát động đợt, nhập vào hồ sơ khác hoặc đổi phiên bản quy trình, nên không mở lại từ đây được.",
@@ -103,7 +103,7 @@ public sealed class UndoRights(
     private bool IsSecret(string step) => definition.SecretStepsIn(@case).Contains(step);
 
     private bool IsSecret(int workItem) =>
-        Since(1).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == workItem && IsSecret(opened.Item.Step));
+        EventsSince(1).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == workItem && IsSecret(opened.Item.Step));
 
     private bool IsAct(CaseEvent @event) =>
         @event switch
@@ -114,13 +114,13 @@ public sealed class UndoRights(
             _ => @event is InterruptRaised,
         };
 
-    private IEnumerable<CaseEvent> Since(int entry) =>
+    private IEnumerable<CaseEvent> EventsSince(int entry) =>
         history.Where(stored => stored.Number >= entry).SelectMany(stored => stored.Events);
 
     /// <summary>Whether the person is an officer responsible for the case and for all organisations that have acted since an entry.</summary>
     private bool Oversees(int since, bool fromAbove, bool knowsSecrets = false)
     {
-        var handlers = Since(since)
+        var handlers = EventsSince(since)
             .OfType<WorkItemCompleted>()
             .Where(done => knowsSecrets || !IsSecret(done.Step))
             .Select(done => done.Body?.Organisation ?? done.Handler ?? @case.Organisation);

@@ -82,7 +82,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         Run.Disturbances.FollowCalendar(reason);
         Run.Deadlines.GiveReopenedWorkTime(reason);
         Run.Deadlines.SkipMissedReminders();
-        Run.Periods.AwaitClosing();
+        Run.Periods.ScheduleClosing();
     }
 
     /// <summary>
@@ -100,7 +100,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         var corrections = new KeptCorrections(Facts.History(), entry);
         var earlier = corrections.ApplyTo(Run.TakingBack.OnThisVersion(Facts.StateBefore(entry)));
         var issuedSince = State.Papers.Skip(earlier.Papers.Count).ToArray();
-        var voided = issuedSince.Where(paper => !paper.Lapsed && !corrections.Include(paper)).ToArray();
+        var voided = issuedSince.Where(paper => !paper.Lapsed && !corrections.Contains(paper)).ToArray();
         var restored = earlier with
         {
             WorkItems = earlier.WorkItems.ToImmutableSortedDictionary(
@@ -116,13 +116,13 @@ internal sealed class Undoing(Run run) : RunPart(run)
             // the votes that a meeting has written stay in their cases
             Agenda = State.Agenda,
             Papers = earlier.Papers.AddRange(
-                issuedSince.Select(paper => corrections.Include(paper) ? paper : paper with { Lapsed = true })
+                issuedSince.Select(paper => corrections.Contains(paper) ? paper : paper with { Lapsed = true })
             ),
             Last = null,
         };
         // what the register has corrected since stays corrected; an applicant's details come from the case itself
         if (State.Subject.Kind != Subject.Applicant)
-            restored = restored with { Subject = restored.Subject.NamedAs(State.Subject) };
+            restored = restored with { Subject = restored.Subject.WithNameOf(State.Subject) };
         Emit(new CaseRewound(step, entry, reason, restored) { KeepsCorrections = true });
         Run.Lapse(OwnPaperCodes(voided), [], reason);
     }
@@ -147,7 +147,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         var entriesByKept = Facts
             .History()
             .Where(entry => entry.Number >= since && entry.Events.OfType<RegisterChanged>().Any())
-            .ToLookup(entry => corrections.Include(entry.Number));
+            .ToLookup(entry => corrections.Contains(entry.Number));
         var effects = entriesByKept[false]
             .SelectMany(entry => entry.Events)
             .OfType<RegisterChanged>()

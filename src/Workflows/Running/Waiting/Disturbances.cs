@@ -6,10 +6,10 @@ namespace Procedures.Running;
 internal sealed class Disturbances(Run run) : RunPart(run)
 {
     /// <summary>Plain work comes last, because a round or a confirmation that ends must give its work item back first.</summary>
-    private IWaiting[] Work =>
+    private IWaiting[] KindsOfWork =>
         field ??= [Run.WrittenRounds, Run.Confirmations, Run.Agendas, Run.Campaigns, Run.Systems, Run.WorkItems];
 
-    internal IWaiting[] Kinds => field ??= [Run.Timers, .. Work];
+    internal IWaiting[] Kinds => field ??= [Run.Timers, .. KindsOfWork];
 
     internal void Suspend(string reason)
     {
@@ -32,7 +32,7 @@ internal sealed class Disturbances(Run run) : RunPart(run)
     /// <summary>Timers come last here, because they depend on the migrated work item.</summary>
     internal void MoveToVersion(int workItem, StepChange change)
     {
-        foreach (var kind in Work.Append(Run.Timers))
+        foreach (var kind in KindsOfWork.Append(Run.Timers))
             kind.OnMoveToVersion(State.WorkItems[workItem], change);
     }
 
@@ -48,7 +48,7 @@ internal sealed class Disturbances(Run run) : RunPart(run)
     /// <summary>Every kind gets the work item as it was before, because one kind's handler may end the item.</summary>
     internal void FollowPeople(string reason)
     {
-        foreach (var item in State.WorkItems.Values.Where(open => State.Waits(open.Id)))
+        foreach (var item in State.WorkItems.Values.Where(open => State.IsWorkItemOpen(open.Id)))
         foreach (var kind in Kinds)
             kind.OnPeopleChange(item, reason);
     }

@@ -61,7 +61,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
             Assigned(
                 item.Id,
                 "delegated",
-                [.. item.Assignees.Where(assignee => assignee.Person != delegation.To), Colleague(item, delegation.To)],
+                [.. item.Assignees.Where(assignee => assignee.Person != delegation.To), RequireAssignable(item, delegation.To)],
                 delegation.To,
                 By.Person,
                 delegation.Reason
@@ -83,7 +83,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
             Refusal.ForField("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
         );
         RequireReason(reassign.Reason);
-        Emit(Assigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
+        Emit(Assigned(item.Id, "reassigned", [RequireAssignable(item, reassign.To)], null, null, reassign.Reason));
         return Accept(Nothing);
     }
 
@@ -104,7 +104,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
             && tree.PostsOf(receiver, Today).Any(post => tree.IsWithin(post.Organisation, led, Today));
     }
 
-    internal Assignee Colleague(WorkItem item, PersonId to)
+    internal Assignee RequireAssignable(WorkItem item, PersonId to)
     {
         if (State.Circle is not null && Run.Involvement.Excluded.Contains(to))
             throw new RefusedException(
@@ -113,7 +113,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
         RefuseUnless(to != Concerned, Refusal.PersonConcerned);
         RefuseUnless(
             to != item.Pending?.EnteredBy,
-            Refusal.ForField("to", Confirmations.OwnCount.Code, Confirmations.OwnCount.Sentence)
+            Refusal.ForField("to", Confirmations.CannotConfirmOwnCount.Code, Confirmations.CannotConfirmOwnCount.Sentence)
         );
         RefuseUnless(
             Facts.HasAccount(to),

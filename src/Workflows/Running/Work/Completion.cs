@@ -6,7 +6,7 @@ namespace Procedures.Running;
 /// <summary>Completing a work item: what was typed is checked as a whole, then written, then the token moves.</summary>
 internal sealed class Completion(Run run) : RunPart(run)
 {
-    private const string MainStepDone = "Bước chính đã xong.";
+    private const string MainStepDoneReason = "Bước chính đã xong.";
 
     internal Decision Complete(CompleteWorkItem done)
     {
@@ -78,7 +78,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     )
     {
         var step = context.Step;
-        data = step.Recorded(data, settled);
+        data = step.DataToStore(data, settled);
         var outcome = OutcomeOf(context, settled);
         var token = State.Tokens[item.Token];
         var seat = context.Step.Seat(context);
@@ -172,7 +172,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (Run.Effects.ChangeRegister(token, step.Id, effects, Run.ValuesOnDayOf(step, data, outcome.Id)))
             MoveOn(ending, values);
         else
-            Run.CloseSidePaths(item.Id, MainStepDone);
+            Run.CloseSidePaths(item.Id, MainStepDoneReason);
         Run.Settle();
     }
 
@@ -187,7 +187,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (outcome.MovesTo is { } field && values.GetValue(field).Number is { } moved)
             Run.Moves.Relocate(new OrganisationId((int)moved), on, new(outcome.Label.Vi, IsByHand: false));
         if (!LoopsBack(ending))
-            Run.CloseSidePaths(item.Id, MainStepDone);
+            Run.CloseSidePaths(item.Id, MainStepDoneReason);
         if (outcome.SuspendsUntil is { } until)
         {
             Run.WorkItems.Open(State.Tokens[token.Id] with { From = step.Id }, Definition.Step(step.Id), null);
@@ -201,7 +201,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     private void TickDossier(HumanStep step, Outcome outcome, CompleteWorkItem done, DateOnly on)
     {
         foreach (var line in step.Dossier)
-            if (!done.Dossier.ContainsKey(line.Code) && Definition.Prints(step, outcome.Id, line.Code))
+            if (!done.Dossier.ContainsKey(line.Code) && Definition.PrintsPaper(step, outcome.Id, line.Code))
                 Run.Dossier.TickLine(line.Code, new(DossierState.Checked, on, null, null, null), isPrinted: true);
         foreach (var (code, tick) in done.Dossier)
             Run.Dossier.TickLine(code, tick);

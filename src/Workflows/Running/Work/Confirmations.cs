@@ -9,13 +9,13 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
 {
     internal const string SecondPerson = VoteSheetFields.SecondPerson;
 
-    internal static readonly Refusal OwnCount = new(
+    internal static readonly Refusal CannotConfirmOwnCount = new(
         "second-person",
         "Người xác nhận phải là người khác với người đã nhập kết quả.",
         "The result must be confirmed by someone other than the person who entered it."
     );
 
-    private Text Unanswered(JsonElement form)
+    private Text MissingSignatureAnswerError(JsonElement form)
     {
         var name = Run.Names.NameOf(GradedFields.PersonIn(form, SecondPerson));
         return new(
@@ -59,7 +59,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         step.IsConfirmed && step.Field(PaperConfirmation.Id) is { } stored
             ? step with
             {
-                Fields = step.Fields.Replace(stored, PaperConfirmation.Asked),
+                Fields = step.Fields.Replace(stored, PaperConfirmation.FormField),
             }
             : step;
 
@@ -75,7 +75,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
             return WithConfirmation(data, null);
         var answer = Value.TextAt(data, PaperConfirmation.Id);
         if (answer is null && mustAnswer && !errors.Has(SecondPerson))
-            errors.Add(PaperConfirmation.Id, Unanswered(data));
+            errors.Add(PaperConfirmation.Id, MissingSignatureAnswerError(data));
         return answer == PaperConfirmation.OnPaper ? data : WithConfirmation(data, PaperConfirmation.NotGiven);
     }
 
@@ -83,7 +83,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
     {
         if (how == Value.TextAt(data, PaperConfirmation.Id))
             return data;
-        return FormFields.Over(
+        return FormFields.Overlay(
             data,
             JsonSerializer.SerializeToElement(new JsonObject { [PaperConfirmation.Id] = how })
         );
@@ -166,7 +166,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
 
     internal Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
     {
-        RefuseUnless(By.Person != pending.EnteredBy, Refusal.ForField(SecondPerson, OwnCount.Code, OwnCount.Sentence));
+        RefuseUnless(By.Person != pending.EnteredBy, Refusal.ForField(SecondPerson, CannotConfirmOwnCount.Code, CannotConfirmOwnCount.Sentence));
         switch (done.Outcome)
         {
             case "dispute":

@@ -22,12 +22,12 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
     {
         if (!list.Fields.Any(IsTypedDate))
             yield break;
-        var isOfMembers = list.Fields.Any(column => column is { Id: MembersTerm.Member, Type: FieldType.Member });
-        foreach (var (index, row) in Value.GetValue(form, list.Id).Items.Select(Condition.Row).Index())
+        var isOfMembers = list.Fields.Any(column => column is { Id: MembersTerm.MemberColumn, Type: FieldType.Member });
+        foreach (var (index, row) in Value.GetValue(form, list.Id).Items.Select(Condition.AsRow).Index())
         foreach (var (column, day) in TypedDays(list.Fields, row.Json))
         {
             var warning = TooFarAhead(column, day);
-            if (isOfMembers && !Value.GetValue(row.Json, MembersTerm.Member).IsEmpty)
+            if (isOfMembers && !Value.GetValue(row.Json, MembersTerm.MemberColumn).IsEmpty)
                 warning ??= BeforeBirth(column, day, values.InRow(row));
             if (warning is not null)
                 yield return new($"Dòng {index + 1} – {warning.Vi}", $"Row {index + 1} – {warning.En}");

@@ -18,7 +18,7 @@ internal sealed record EmptyBody(Seat Seat, Text Sentence)
         if (!directory.Body(seat.Organisation, seat.Body, context.On).IsEmpty)
             return null;
 
-        var officers = RegisterRights.AnswersFor(
+        var officers = RegisterRights.FindProposalRecipients(
             seat.Organisation,
             context.Concerned ?? default,
             directory,

@@ -12,9 +12,9 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         var step = Run.Outside.StepOf(item);
         var context = new StepContext(Run, step, item);
         context = context with { Typed = Run.Offers.WithReadOnly(context.Step, typed) };
-        var currentStep = Run.Offers.Offer(item, typed, isLike: true).Step!;
+        var currentStep = Run.Offers.Offer(item, typed, isRepeatedRow: true).Step!;
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
-        var ofKind = step.Example(context);
+        var stepKindExample = step.Example(context);
         var data = JsonObject.Create(context.Typed)!;
         // the form's reader drops empty rows, so an example must not count them
         foreach (var rows in data.Select(field => field.Value).OfType<JsonArray>())
@@ -23,15 +23,15 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         // an example's counts fit only the example's own way of voting, so its choices replace the typed ones
         foreach (
             var choice in currentStep.Fields.Where(field =>
-                field.Type == FieldType.Choice && ofKind.ContainsKey(field.Id)
+                field.Type == FieldType.Choice && stepKindExample.ContainsKey(field.Id)
             )
         )
             data.Remove(choice.Id);
         foreach (var field in currentStep.Fields.Where(field => !field.ReadOnly && data[field.Id] is not JsonValue))
         {
             var values = Values(currentStep, JsonSerializer.SerializeToElement(data), outcome);
-            if (!ofKind.TryGetPropertyValue(field.Id, out var example) && NeedsExample(field, values))
-                example = FormExamples.Invent(field, new(values, Today, directory));
+            if (!stepKindExample.TryGetPropertyValue(field.Id, out var example) && NeedsExample(field, values))
+                example = FormExamples.CreateExample(field, new(values, Today, directory));
             if (example is not null)
                 data[field.Id] = example.DeepClone();
         }
@@ -52,12 +52,12 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
     internal JsonElement Example(StepContext context, HumanStep currentStep, string? outcome, RunDirectory directory)
     {
         var usual = FormReader.Example(currentStep, outcome, Values(currentStep, CaseJson.Empty), Today, directory);
-        var ofKind = currentStep.IsOutside ? [] : Definition.Step(currentStep.Id).Example(context);
-        if (ofKind.Count == 0 && currentStep.Fields.All(field => field.Scores is null))
+        var stepKindExample = currentStep.IsOutside ? [] : Definition.Step(currentStep.Id).Example(context);
+        if (stepKindExample.Count == 0 && currentStep.Fields.All(field => field.Scores is null))
             return usual;
         var data = JsonObject.Create(usual)!;
         StepContext.Try(() => Run.Scores.ScoreExample(currentStep, data), out _);
-        foreach (var (field, value) in ofKind)
+        foreach (var (field, value) in stepKindExample)
             if (value is null)
                 data.Remove(field);
             else

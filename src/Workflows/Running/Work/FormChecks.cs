@@ -10,7 +10,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     private void CheckLateness(HumanStep step, JsonElement data, CompleteWorkItem done, Errors errors)
     {
         var on = Run.EventDateOf(step, data);
-        var own = State
+        var taskDeadlines = State
             .WorkItems.Values.Where(item => item.Id == done.WorkItem)
             .Select(item => item.Deadline)
             .OfType<int>()
@@ -20,7 +20,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 (span.Until.Contains(step.Id) || span.Until.Contains($"{step.Id}.{done.Outcome}")) && !span.Watch
             )
             .Select(span => State.DeadlineOfSpan(span.Id));
-        var late = own.Concat(spans)
+        var late = taskDeadlines.Concat(spans)
             .OfType<Deadline>()
             .FirstOrDefault(deadline =>
                 deadline.Statutory && deadline.RestingWith is null && StepDeadlines.IsLate(deadline, on)
@@ -107,14 +107,14 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             )
         )
             errors.Add("returnTo", new("Đề nghị chọn bước trả lại.", "Choose the step to return the case to."));
-        if (outcome.Joins is { } joined && !errors.Has(joined) && Run.Joining.JoinedAt(step, joined, data) is null)
+        if (outcome.Joins is { } joined && !errors.Has(joined) && Run.Joining.FindCaseToJoin(step, joined, data) is null)
             errors.Add(joined, Refusal.NoSuchCase.Sentence);
         Run.Dossier.CheckLines(done.Dossier, errors);
         foreach (var line in step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)))
         {
             if (Definition.DossierLine(line.Code)?.When is { } condition && !condition.Holds(values))
                 continue;
-            if (Definition.Makes(step, outcome.Id, line.Code))
+            if (Definition.CreatesPaper(step, outcome.Id, line.Code))
                 continue;
             var state = done.Dossier.TryGetValue(line.Code, out var tick)
                 ? tick.State
@@ -127,21 +127,21 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 new($"{line.Code} ({name.Vi}) chưa được kiểm tra.", $"{line.Code} ({name.En}) has not been checked.")
             );
         }
-        foreach (var (code, sentence) in GoesOn(outcome) ? Run.Dossier.GoneMissing(values, done.Dossier) : [])
+        foreach (var (code, sentence) in AdvancesCase(outcome) ? Run.Dossier.GoneMissing(values, done.Dossier) : [])
             if (!errors.Has($"dossier.{code}"))
                 errors.Add($"dossier.{code}", sentence);
     }
 
     /// <summary>Checks the form as a whole: the workflow's checks, and the reason for being late.</summary>
     /// <param name="wrongFields">a check that reads one of these fields waits until it is corrected</param>
-    /// <param name="ends">whether this form completes the step, so that no other part follows</param>
+    /// <param name="completesStep">whether this form completes the step, so that no other part follows</param>
     internal void Check(
         HumanStep step,
         Outcome outcome,
         CompleteWorkItem done,
         JsonElement data,
         Errors errors,
-        bool ends,
+        bool completesStep,
         ImmutableHashSet<string>? wrongFields = null
     )
     {
@@ -161,47 +161,47 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             && !errors.Has(step.EventDate!)
         )
             errors.Add(step.EventDate!, early);
-        var goesOn = GoesOn(outcome);
-        if (goesOn)
+        var advancesCase = AdvancesCase(outcome);
+        if (advancesCase)
             Run.Bars.CheckNominations(step, data, errors);
         if (
             errors.IsEmpty
             && step.Foresees is { } later
-            && goesOn
+            && advancesCase
             && !outcome.Computed
             && Run.Effects.Preview(later, values).Trouble is { } error
         )
             throw new RefusedException(new Refusal("register-refuses", error.Vi, error.En));
-        if (ends && Run.Periods.PeriodError(step, data) is { } outside)
+        if (completesStep && Run.Periods.PeriodError(step, data) is { } outside)
             errors.Add(step.EventDate!, outside);
-        if (ends)
+        if (completesStep)
             CheckLateness(step, data, done, errors);
     }
 
     /// <summary>Adds an error for each check that does not hold, unless it only warns.</summary>
     internal static void Apply(IEnumerable<OutcomeCheck> checks, IValues values, Errors errors)
     {
-        foreach (var check in checks.Where(check => !check.Warns && !check.Applied.Holds(values)))
+        foreach (var check in checks.Where(check => !check.Warns && !check.EffectiveCondition.Holds(values)))
         {
             var row = check.That.FailingRow(values);
             errors.Add(
                 row is { } index ? check.Path.Replace("[]", $"[{index}]", StringComparison.Ordinal) : check.Path,
-                Merge.Fill(check.Sentence, check.That.WhereItFails(values))
+                Merge.Fill(check.Sentence, check.That.ValuesAtFailure(values))
             );
         }
     }
 
-    private static bool GoesOn(Outcome outcome) =>
+    private static bool AdvancesCase(Outcome outcome) =>
         outcome is { Unfinished: false, ReturnsTo.IsEmpty: true, CommentRequired: false };
 
     private static IEnumerable<string> FieldsReadBy(OutcomeCheck check, HumanStep step)
     {
-        var ofStep = $"{step.Id}.";
+        var stepPrefix = $"{step.Id}.";
         return check
             .That.References.Where(reference => !reference.IsRule)
             .SelectMany(reference => reference.Rows.Add(reference.Name))
             .Append(check.Path)
-            .Select(path => path.StartsWith(ofStep, StringComparison.Ordinal) ? path[ofStep.Length..] : path)
+            .Select(path => path.StartsWith(stepPrefix, StringComparison.Ordinal) ? path[stepPrefix.Length..] : path)
             .Select(Errors.FieldOf);
     }
 

@@ -20,14 +20,14 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         if (step.EventDate is { } eventDate)
             doneToday[eventDate] = Value.Of(Today).ToJson();
         var values = Values(step, JsonSerializer.SerializeToElement(doneToday), mainOutcome.Id);
-        var conditions = ChecksOfMainOutcome(step).Select(check => (That: check.Applied, check.Sentence));
+        var conditions = ChecksOfMainOutcome(step).Select(check => (That: check.EffectiveCondition, check.Sentence));
         if (mainOutcome is { When: { } when, Otherwise: { } otherwise })
             conditions = conditions.Append((when, otherwise));
         var unmet = conditions
             .Where(condition => FieldsReadBy(condition.That.References, step).All(field => field == step.EventDate))
             .Where(condition => !condition.That.Holds(values) && !MayHoldOnOwnDay(condition.That))
             .Select(condition => new Obstacle(
-                Merge.Fill(condition.Sentence, condition.That.WhereItFails(values)),
+                Merge.Fill(condition.Sentence, condition.That.ValuesAtFailure(values)),
                 CasesAwaitedBy(condition.That)
             ));
         var missing = Run.Dossier.GoneMissing(values).Select(paper => new Obstacle(paper.Sentence, []));
@@ -37,7 +37,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         bool MayHoldOnOwnDay(Condition condition) =>
             StepDay.Find(form, step) is not null
                 ? condition.Holds(Values(step, form, mainOutcome.Id))
-                : FieldsReadBy(condition.References, step).Any() && Run.LateEntry.IsGoingOn;
+                : FieldsReadBy(condition.References, step).Any() && Run.LateEntry.IsInProgress;
     }
 
     /// <summary>
@@ -69,7 +69,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         where check.Path == field.Id
         where FieldsReadBy(check.That.References, step).Distinct().SequenceEqual([field.Id])
         let form = JsonSerializer.SerializeToElement(new JsonObject { [field.Id] = State.Organisation.Value })
-        where !check.Applied.Holds(Values(step, form, step.Outcomes.FirstOrDefault()?.Id))
+        where !check.EffectiveCondition.Holds(Values(step, form, step.Outcomes.FirstOrDefault()?.Id))
         select field.Id;
 
     private static IEnumerable<OutcomeCheck> ChecksOfMainOutcome(HumanStep step) =>
@@ -115,7 +115,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
             where other is { IsOpen: true, Case: not null } && Run.Related.Matches(related, other)
             where
                 path is not [_, _, Campaigns.Related.Without, var milestone]
-                || Run.Related.DayOf(other, milestone).Reached is null
+                || Run.Related.MilestoneDayOf(other, milestone).Reached is null
             select other.Case!.Id;
         return [.. awaited.Distinct()];
     }

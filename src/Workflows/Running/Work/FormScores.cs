@@ -29,10 +29,10 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 stored[Scores.Grade] = grade;
                 var sum = sheet.SumOf(given);
                 // both sheets bar the same grades, and only word the reasons differently
-                if (mustBeComplete && toStore.Barred(sum).ContainsKey(grade))
+                if (mustBeComplete && toStore.BarredGrades(sum).ContainsKey(grade))
                     errors.Add(
                         choice,
-                        GradedWords.NotOpen(State.Subject.Name, NameOf(sheet, grade), sheet.Barred(sum)[grade])
+                        GradedWords.DescribeBarredGrade(State.Subject.Name, NameOf(sheet, grade), sheet.BarredGrades(sum)[grade])
                     );
             }
             if (GradeBefore(scores, data, step) is var (before, column))
@@ -135,7 +135,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                     $"The maximum score for “{line.Label.En}” is {Numbers.Format(line.Max).En}. You entered {Numbers.Format(points).En}."
                 )
             );
-        else if (line.Kind == "points" && !Scoring.Fits(points, line.Step))
+        else if (line.Kind == "points" && !Scoring.IsMultipleOfStep(points, line.Step))
             errors.Add(
                 path,
                 new(
@@ -180,9 +180,9 @@ internal sealed class FormScores(Run run) : RunPart(run)
     internal ImmutableSortedDictionary<string, Text> BarredGrades(string gates, IValues values, DateOnly on)
     {
         if (ScoresAt(gates) is not { } scores)
-            return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
+            return ScoreSheet.GradesBarredByGates(Rule(gates, on).Gates, values, ReasonForActor);
         var sheet = new ScoreSheet(scores, id => Rule(id, on), values, ReasonForActor);
-        return sheet.Barred(
+        return sheet.BarredGrades(
             values.GetValue($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null
         );
     }
@@ -198,7 +198,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             var sheet = Sheet(step, scores, typed);
             var sum = sheet.SumOf(given);
             var values = Values(step, typed);
-            var barred = sheet.Barred(null);
+            var barred = sheet.BarredGrades(null);
             offered[field.Id] = new(
                 scores.By,
                 scores.ColumnName,
@@ -213,7 +213,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                     )),
                 ],
                 sum,
-                sum is null ? null : sheet.Ceiling(sheet.Barred(sum))?.Id
+                sum is null ? null : sheet.Ceiling(sheet.BarredGrades(sum))?.Id
             )
             {
                 Chosen = scores.Chosen,
@@ -249,7 +249,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             if (!Value.GetValue(typed, field.Scores!.Chosen!).IsEmpty || !given.EnumerateObject().Any())
                 continue;
             var sheet = Sheet(step, field.Scores, typed);
-            if (sheet.SumOf(given) is not { } sum || sheet.Ceiling(sheet.Barred(sum)) is not { } best)
+            if (sheet.SumOf(given) is not { } sum || sheet.Ceiling(sheet.BarredGrades(sum)) is not { } best)
                 continue;
             var form = JsonObject.Create(typed)!;
             form[field.Scores.Chosen!] = best.Id;

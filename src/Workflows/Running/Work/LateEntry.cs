@@ -9,7 +9,7 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     private const string DaysRule = "date.entered-late";
 
     /// <summary>Whether the last step with a date was entered well after that date.</summary>
-    internal bool IsGoingOn
+    internal bool IsInProgress
     {
         get
         {
@@ -27,7 +27,7 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         field
             is { Type: FieldType.Date, ReadOnly: false, Future: false, Prefill: PathTerm { Path: "today" } }
                 or { ReadOnly: false, Prefill: PathTerm { Path: "register.nextNumber" } }
-        && IsGoingOn;
+        && IsInProgress;
 
     /// <summary>
     /// In a late case, a paper that was signed well before its task opened has a number already, so the book's next one would be a
@@ -35,11 +35,11 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     /// </summary>
     internal ImmutableArray<(string Path, Text Sentence)> PapersWithoutNumber(WorkItem item, StepContext context)
     {
-        if (context is not { Chosen.Id: DocumentStep.Issued, Given: null, Step.Issues: { } issued } || !IsGoingOn)
+        if (context is not { Chosen.Id: DocumentStep.Issued, Given: null, Step.Issues: { } issued } || !IsInProgress)
             return [];
         return
         [
-            .. from paper in issued.Unnumbered(context.Typed)
+            .. from paper in issued.ListUnnumbered(context.Typed)
             where IsLate(paper.Date, enteredOn: item.OpenedOn)
             select (
                 paper.Path,
@@ -56,7 +56,7 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     {
         if (step.EventDate is not { } id || step.Field(id) is not { Required: false, ReadOnly: false } day)
             return step;
-        return IsGoingOn ? step with { Fields = step.Fields.Replace(day, day with { Required = true }) } : step;
+        return IsInProgress ? step with { Fields = step.Fields.Replace(day, day with { Required = true }) } : step;
     }
 
     /// <summary>Warns if the form's day is before that of the step from which the case came, or after that of a step that followed.</summary>

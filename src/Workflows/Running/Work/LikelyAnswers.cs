@@ -20,7 +20,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             .Fields.Where(field => field.RequiredWhen?.Holds(values) == true || LeavesGap(field))
             .Select(field => field.Id);
         var notNeeded = Step.Dossier.Where(line => Definition.DossierLine(line.Code)?.When?.Holds(values) == false);
-        var lastMeeting = JsonSerializer.SerializeToElement(StepContext.Try(AsLastMeeting, out _) ?? []);
+        var lastMeeting = JsonSerializer.SerializeToElement(StepContext.Try(AnswersOfLastMeeting, out _) ?? []);
         var keepsSecondPerson = Value.GetValue(context.Typed, SecondPerson).IsEmpty;
         var isOnPaper = keepsSecondPerson && Run.Confirmations.IsOnPaper(Step, lastMeeting);
         return offer with
@@ -87,14 +87,14 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
     private static DateOnly Next(DayOfWeek weekday, DateOnly after) =>
         Enumerable.Range(1, DaysInWeek).Select(after.AddDays).First(day => day.DayOfWeek == weekday);
 
-    private JsonObject AsLastMeeting()
+    private JsonObject AnswersOfLastMeeting()
     {
         var answers = new JsonObject();
         // a meeting step prefills these fields itself
         if (Step.IsMeeting || Step.Field(Place) is null || SeatOfMeeting() is not { } seat)
             return answers;
         // in a case that is entered after the fact, the last meeting may be a later one
-        if (Run.LateEntry.IsGoingOn)
+        if (Run.LateEntry.IsInProgress)
             return answers;
         if (Facts.LastMeeting(seat, Today) is not { Sheet.ValueKind: JsonValueKind.Object } meeting)
             return answers;
@@ -111,8 +111,8 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
     /// <summary>The body that votes at this step, or at the next step if this one calls the meeting.</summary>
     private Seat? SeatOfMeeting()
     {
-        if (Step.Seat(context) is { } own)
-            return own;
+        if (Step.Seat(context) is { } seat)
+            return seat;
         var next = offer.Outcomes.Take(1).SelectMany(outcome => outcome.Next).Select(id => Definition[id]);
         return next.FirstOrDefault() is HumanStep voting ? voting.Seat(new StepContext(Run, voting)) : null;
     }
@@ -125,7 +125,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             return false;
         if (!Run.Recusal.MaySuggest(Step, duty, person))
             return false;
-        var options = offer.Options.TryGetValue(duty, out var own) ? own : offer.Options.GetValueOrDefault(Chair, []);
+        var options = offer.Options.TryGetValue(duty, out var dutyOptions) ? dutyOptions : offer.Options.GetValueOrDefault(Chair, []);
         return options.Any(option => option.Id == $"{person.Whole}");
     }
 }

@@ -172,7 +172,7 @@ public sealed record OfferedCompetence(Competence? Row) : OfferResult;
 public static class OfferWork
 {
     /// <param name="typed">The form's current values (a draft). Conditions and the vote's day depend on them.</param>
-    /// <param name="isLike">
+    /// <param name="isRepeatedRow">
     /// The item is one of many rows with the same form. Examples and the options of the shared fields are left to another row.
     /// </param>
     public static OfferResult Preview(
@@ -183,13 +183,13 @@ public static class OfferWork
         Actor by,
         Instant now,
         JsonElement? typed = null,
-        bool isLike = false
+        bool isRepeatedRow = false
     )
     {
         var run = new Run(@case, definition, facts, by, now);
         return OfferResult.Compute(
-            () => new Offered(run.Offers.Offer(@case.WorkItems[workItem], typed, isLike)),
-            onRuleFault: error => new Offered(Nothing with { Trouble = error })
+            () => new Offered(run.Offers.Offer(@case.WorkItems[workItem], typed, isRepeatedRow)),
+            onRuleFault: error => new Offered(EmptyOffer with { Trouble = error })
         );
     }
 
@@ -210,7 +210,7 @@ public static class OfferWork
         );
     }
 
-    private static Offer Nothing { get; } =
+    private static Offer EmptyOffer { get; } =
         new(
             [],
             CaseJson.Empty,
@@ -282,7 +282,7 @@ public static class OfferWork
                 now
             ),
             Needs needs => new OfferNeeds(needs.Keys),
-            _ => new Offered(Nothing),
+            _ => new Offered(EmptyOffer),
         };
     }
 }

@@ -7,11 +7,11 @@ namespace Procedures.Running;
 /// <summary>Builds the <see cref="Running.Offer"/> of a task: what its form shows and asks for.</summary>
 internal sealed class Offers(Run run) : RunPart(run)
 {
-    internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false) =>
-        Offer(item, typed, Run.Outside.StepOf(item), isLike);
+    internal Offer Offer(WorkItem item, JsonElement? typed, bool isRepeatedRow = false) =>
+        Offer(item, typed, Run.Outside.StepOf(item), isRepeatedRow);
 
     /// <param name="step">the task's step, with the fields that its form shows</param>
-    internal Offer Offer(WorkItem item, JsonElement? typed, HumanStep step, bool isLike = false)
+    internal Offer Offer(WorkItem item, JsonElement? typed, HumanStep step, bool isRepeatedRow = false)
     {
         var isConfirmation = item.Pending is not null;
         var context = new StepContext(Run, step, item);
@@ -22,7 +22,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         context = context with { Typed = isConfirmation ? prefill : WithReadOnly(context.Step, typed ?? prefill) };
         // a read-only field is shown as it will be stored: computed from the form as it is filled
         if (!isConfirmation)
-            prefill = WithReadOnlyOf(context.Step, prefill, context.Typed);
+            prefill = CopyReadOnlyValues(context.Step, prefill, context.Typed);
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
         var currentStep = context.Step with { Fields = step.CurrentFields(context) };
         if (!isConfirmation)
@@ -36,9 +36,9 @@ internal sealed class Offers(Run run) : RunPart(run)
             currentStep = Run.SameDayMeetings.WithQuestionIfNeeded(currentStep, context, sheet);
         var emptyBody = isConfirmation ? null : EmptyBody.FindForStep(context);
         var scores = StepContext.Try(() => Run.Scores.OfferScores(currentStep, context.Typed), out var scoresError);
-        var outOfOrder = StepContext.Try(() => step.Issues?.OutOfOrder(context).FirstOrDefault(), out _);
+        var outOfOrder = StepContext.Try(() => step.Issues?.ListDateOrderWarnings(context).FirstOrDefault(), out _);
         var (foreseen, previewError) =
-            currentStep.Foresees is { } later && !isLike ? Run.Effects.Preview(later, values) : ([], null);
+            currentStep.Foresees is { } later && !isRepeatedRow ? Run.Effects.Preview(later, values) : ([], null);
         ImmutableArray<OfferedOutcome> outcomes = isConfirmation
             ?
             [
@@ -46,16 +46,16 @@ internal sealed class Offers(Run run) : RunPart(run)
                 Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
             ]
             : [.. Outcomes(currentStep, context.Typed).Select(WithKeptFields)];
-        var options = Options(currentStep, values, directory, isLike ? step.Together?.CommonFields ?? [] : []);
+        var options = Options(currentStep, values, directory, isRepeatedRow ? step.Together?.CommonFields ?? [] : []);
         var examples =
-            isLike || Facts.SkipsExamples
+            isRepeatedRow || Facts.SkipsExamples
                 ? CaseJson.Empty
                 : Run.Examples.Example(context, currentStep, outcomes.FirstOrDefault()?.Outcome.Id, directory);
         Text[] orderWarnings = isConfirmation ? [] : [.. Run.LateEntry.OrderWarnings(currentStep, item, context.Typed)];
         var offer = new Offer(outcomes, prefill, examples, options, late)
         {
-            Obstacles = isConfirmation || isLike ? [] : Run.Obstacles.List(currentStep, context.Typed),
-            RefusesOwnOrganisation = isLike ? [] : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(currentStep)],
+            Obstacles = isConfirmation || isRepeatedRow ? [] : Run.Obstacles.List(currentStep, context.Typed),
+            RefusesOwnOrganisation = isRepeatedRow ? [] : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(currentStep)],
             MayBeDemanded =
             [
                 .. Run.Obstacles.CheckedFields(currentStep),
@@ -94,7 +94,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                     .Select(field => field.Id),
             ],
         };
-        return isConfirmation || isLike ? offer : new LikelyAnswers(Run, context, offer).Add();
+        return isConfirmation || isRepeatedRow ? offer : new LikelyAnswers(Run, context, offer).Add();
 
         OfferedOutcome WithKeptFields(OfferedOutcome offered) =>
             offered.Outcome.DidNotHappen
@@ -108,10 +108,10 @@ internal sealed class Offers(Run run) : RunPart(run)
         {
             if (step.IsConfirmed && field.Id == PaperConfirmation.Id)
                 return !Run.Confirmations.IsOnPaper(step, context.Typed);
-            if (field.ShownWhen is not { } shown || HumanStep.IsOfOutcome(shown))
+            if (field.ShownWhen is not { } shown || HumanStep.ReadsOnlyOutcome(shown))
                 return false;
             // no outcome is chosen yet, so a field that belongs to one is judged as if it were
-            return !shown.Holds(step.OnlyWith(field) is { } outcome ? Values(step, context.Typed, outcome) : values);
+            return !shown.Holds(step.OnlyOutcomeAskingFor(field) is { } outcome ? Values(step, context.Typed, outcome) : values);
         }
     }
 
@@ -132,8 +132,8 @@ internal sealed class Offers(Run run) : RunPart(run)
     private ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values)
     {
         var ofChecks = step
-            .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.Applied.Holds(values))
-            .Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values)));
+            .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.EffectiveCondition.Holds(values))
+            .Select(check => Merge.Fill(check.Sentence, check.That.ValuesAtFailure(values)));
         return [.. ofChecks, .. new DoubtfulDates(Facts, Today).List(step, form, values)];
 
         // a step that approves an earlier form can warn about a field of that form
@@ -178,7 +178,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         return JsonSerializer.SerializeToElement(form);
     }
 
-    private static JsonElement WithReadOnlyOf(HumanStep step, JsonElement form, JsonElement computed)
+    private static JsonElement CopyReadOnlyValues(HumanStep step, JsonElement form, JsonElement computed)
     {
         if (!step.Fields.Any(IsComputed))
             return form;
@@ -193,8 +193,8 @@ internal sealed class Offers(Run run) : RunPart(run)
     private static OfferedOutcome Confirmation(string id, string vi, string en) =>
         new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);
 
-    /// <param name="row">whether the form is a row of a long list</param>
-    private JsonElement Prefill(StepContext context, SharedMeeting? meeting, bool row = false)
+    /// <param name="isRow">whether the form is a row of a long list</param>
+    private JsonElement Prefill(StepContext context, SharedMeeting? meeting, bool isRow = false)
     {
         var step = context.Step;
         var item = context.Item!;
@@ -202,7 +202,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             return JsonElement.Parse(pending.Data);
         var data = JsonObject.Create(context.Typed)!;
         var wholeStep = step.IsOutside ? step : Definition.Step(step.Id);
-        foreach (var (field, value) in row ? wholeStep.PrefillOfRow(context) : wholeStep.Prefill(context))
+        foreach (var (field, value) in isRow ? wholeStep.PrefillOfRow(context) : wholeStep.Prefill(context))
             data[field] = value?.DeepClone();
         if (meeting is not null)
         {
@@ -231,7 +231,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         foreach (var field in step.Fields)
             if (
                 !Run.LateEntry.WouldGuess(field)
-                && !VoteSheetFields.IsCounted(field, step)
+                && !VoteSheetFields.IsTellerCount(field, step)
                 && field.Prefill?.Evaluate(values) is { IsEmpty: false } value
             )
                 data[field.Id] = field.Type.Kind.Prefilled(value);
@@ -253,7 +253,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var fields = meeting
             .Sheet.EnumerateObject()
             .Where(field =>
-                (VoteSheetFields.OfMeeting.Contains(field.Name) || field.Name == MeetingFields.Roll)
+                (VoteSheetFields.SharedMeetingFields.Contains(field.Name) || field.Name == MeetingFields.Roll)
                 && MaySuggest(field)
                 && IsOffered(field)
             );
@@ -322,7 +322,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                     Typed = JsonSerializer.SerializeToElement(DefaultValues(context.Step)),
                 },
                 null,
-                row: true
+                isRow: true
             );
         var values = Values(context.Step, form);
         return new OfferedLine(form, Marks(step, values))

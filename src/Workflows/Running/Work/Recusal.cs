@@ -14,9 +14,9 @@ internal sealed class Recusal(Run run) : RunPart(run)
     /// <summary>The fields that name one person for a duty at a meeting.</summary>
     internal static readonly ImmutableArray<string> Duties = [Chair, MinutesTaker, SecondPerson];
 
-    private const string OwnRow = "Không ai tự nhập kết quả bỏ phiếu về mình. Người thay đối chiếu biên bản rồi gửi.";
+    private const string PassedToStandInReason = "Không ai tự nhập kết quả bỏ phiếu về mình. Người thay đối chiếu biên bản rồi gửi.";
 
-    private static readonly Refusal OwnConfirmation = new(
+    private static readonly Refusal CannotConfirmVoteAboutSelf = new(
         Refusal.PersonConcerned.Code,
         "Đồng chí không xác nhận kết quả bỏ phiếu về chính mình. Đề nghị trả lại để người nhập chọn người thay.",
         "You cannot confirm a vote about yourself. Return it, so that whoever entered it can choose a stand-in."
@@ -35,7 +35,7 @@ internal sealed class Recusal(Run run) : RunPart(run)
             .Where(person => person != context.Concerned);
 
     /// <summary>Gives the duties of the person concerned to the stand-in, and leaves the counting to the other tellers.</summary>
-    internal static void Replace(JsonObject form, StepContext context)
+    internal static void ReplacePersonConcerned(JsonObject form, StepContext context)
     {
         if (context.Concerned is not { } concerned)
             return;
@@ -129,8 +129,8 @@ internal sealed class Recusal(Run run) : RunPart(run)
     /// <summary>Gives the task to the stand-in, whose form starts with what was typed.</summary>
     internal Accepted PassOn(WorkItem item, PersonId standIn, CompleteWorkItem done)
     {
-        var assignee = Run.Assignment.Colleague(item, standIn);
-        Emit(new WorkItemAssigned(item.Id, "reassigned", [assignee], null, null, OwnRow) { Prefill = done.Data });
+        var assignee = Run.Assignment.RequireAssignable(item, standIn);
+        Emit(new WorkItemAssigned(item.Id, "reassigned", [assignee], null, null, PassedToStandInReason) { Prefill = done.Data });
         if (done.Comment.TrimOrNull() is { } comment)
             Emit(new CommentAdded(comment));
         var explanation = new Text(
@@ -141,7 +141,7 @@ internal sealed class Recusal(Run run) : RunPart(run)
     }
 
     /// <summary>An earlier release let a count wait for the person concerned. They can only return it.</summary>
-    internal void RequireRightToConfirm() => RefuseUnless(!IsAboutActor, OwnConfirmation);
+    internal void RequireRightToConfirm() => RefuseUnless(!IsAboutActor, CannotConfirmVoteAboutSelf);
 
     private bool IsAboutActor => By.Person is not null && By.Person == Concerned;
 

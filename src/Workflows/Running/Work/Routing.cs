@@ -16,12 +16,12 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (step.IsUnattended)
             return [];
         if (Run.Outside.Includes(step, token))
-            return WithSomebodyWhoSignsIn(skipped => OnBehalfOfProvince(step, skipped));
+            return WithStandInsIfNobodyCanSignIn(skipped => OnBehalfOfProvince(step, skipped));
         var acting = ActingBody(token);
         var before = HandlerBefore(token);
         var restricted = step.Class.IsNeedToKnow();
         var isNeedToKnow = restricted || State.Class.IsNeedToKnow();
-        return WithSomebodyWhoSignsIn(skipped =>
+        return WithStandInsIfNobodyCanSignIn(skipped =>
         {
             List<Assignee> found = [];
             foreach (var who in step.Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token)))
@@ -44,23 +44,23 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// not: they are shown who needs an account, and would otherwise have all the work of a new office.
     /// </summary>
     /// <param name="find">finds the assignees as if the given people held no post</param>
-    private ImmutableArray<Assignee> WithSomebodyWhoSignsIn(
+    private ImmutableArray<Assignee> WithStandInsIfNobodyCanSignIn(
         Func<IReadOnlySet<PersonId>?, ImmutableArray<Assignee>> find
     )
     {
         var holders = find(null);
-        if (holders.Any(SignsIn))
+        if (holders.Any(CanSignIn))
             return holders;
         var skipped = new HashSet<PersonId>();
         var next = holders;
-        while (!next.Any(SignsIn) && next.Any(assignee => !skipped.Contains(assignee.Person)))
+        while (!next.Any(CanSignIn) && next.Any(assignee => !skipped.Contains(assignee.Person)))
         {
             skipped.UnionWith(next.Select(assignee => assignee.Person));
             next = find(skipped);
         }
-        return holders.AddRange(next.Where(standIn => SignsIn(standIn) && standIn.Role != Roles.Administrator));
+        return holders.AddRange(next.Where(standIn => CanSignIn(standIn) && standIn.Role != Roles.Administrator));
 
-        bool SignsIn(Assignee assignee) => !Facts.Organisations.WithoutAccount.Contains(assignee.Person);
+        bool CanSignIn(Assignee assignee) => !Facts.Organisations.WithoutAccount.Contains(assignee.Person);
     }
 
     /// <summary>Keeps the holders of a post at that place, and their deputies.</summary>
@@ -90,7 +90,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         Holders(
             FallbackPost,
             Facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
-            own: false,
+            allowsSubject: false,
             step.Class.IsNeedToKnow(),
             skipped
         );
@@ -99,7 +99,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     private ImmutableArray<Assignee> OnBehalfOfProvince(HumanStep step, IReadOnlySet<PersonId>? skipped)
     {
         var office = Facts.Organisations.OfficeAt(Today);
-        var officers = Holders(FallbackPost, office, own: false, step.Class.IsNeedToKnow(), skipped);
+        var officers = Holders(FallbackPost, office, allowsSubject: false, step.Class.IsNeedToKnow(), skipped);
         return [.. officers.Select(officer => officer with { How = Holder.OnBehalf })];
     }
 
@@ -131,7 +131,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (who.When is { } when && !when.Holds(Values()))
             return [];
         if (who.Person is { } path)
-            return CasePerson(path, who.Own, restricted)
+            return PersonNamedInCase(path, who.Own, restricted)
                 ?? (who.OrElse is { } other ? Assignees(other, acting, before, restricted, skipped) : []);
         if (who.Role is null || PlaceOf(who, acting, before) is not { } place)
             return [];
@@ -157,26 +157,26 @@ internal sealed class Routing(Run run) : RunPart(run)
             && Facts.HasAccount(person)
         )
             return [new Assignee(person, State.Subject.Name, path.Split('.')[^1], State.Organisation, AsPerson)];
-        return CasePerson(path, who.Own, restricted)
+        return PersonNamedInCase(path, who.Own, restricted)
             ?? (who.OrElse is { } other ? Addressees(other, acting, restricted) : []);
     }
 
-    /// <param name="own">the case's subject may be among them</param>
+    /// <param name="allowsSubject">the case's subject may be among them</param>
     internal ImmutableArray<Assignee> Holders(
         string role,
         OrganisationId place,
-        bool own = false,
+        bool allowsSubject = false,
         bool restricted = false,
         IReadOnlySet<PersonId>? skipped = null
     )
     {
         IReadOnlySet<PersonId> excluded =
-            own && State.Circle is null ? ImmutableHashSet<PersonId>.Empty : Run.Involvement.Excluded;
+            allowsSubject && State.Circle is null ? ImmutableHashSet<PersonId>.Empty : Run.Involvement.Excluded;
         if (skipped is not null)
             excluded = excluded.Concat(skipped).ToHashSet();
         var holders = State.Circle is null
             ? HoldersWithAccount(role, place, excluded, restricted || State.Class.IsNeedToKnow())
-            : Facts.Organisations.HoldersWithin(role, place, Today, excluded);
+            : Facts.Organisations.HoldersOfRestrictedTask(role, place, Today, excluded);
         return
         [
             .. holders.Select(holder =>
@@ -228,13 +228,13 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// Returns the person named in a field of the case, who must have an account and not be the subject.
     /// During an absence it returns the substitute.
     /// </summary>
-    internal ImmutableArray<Assignee>? CasePerson(string path, bool own = false, bool restricted = false)
+    internal ImmutableArray<Assignee>? PersonNamedInCase(string path, bool allowsSubject = false, bool restricted = false)
     {
         if (Values().GetValue(path).Number is not { } id)
             return null;
         var person = new PersonId((int)id);
         if (
-            (State.Circle is null ? person == Concerned && !own : Run.Involvement.Excluded.Contains(person))
+            (State.Circle is null ? person == Concerned && !allowsSubject : Run.Involvement.Excluded.Contains(person))
             || !Facts.HasAccount(person)
         )
             return null;
@@ -376,8 +376,8 @@ internal sealed class Routing(Run run) : RunPart(run)
         var place = seat?.Organisation
             ?? (
                 item.Assignees.FirstOrDefault(assignee => assignee.Person == By.Person)
-                    is { How: not Holder.OnBehalf } own
-                    ? own.Organisation
+                    is { How: not Holder.OnBehalf } actorAssignee
+                    ? actorAssignee.Organisation
                     : HandledAt(step.Who, State.Tokens[item.Token])
             );
         return place == State.Organisation ? null : place;

@@ -85,7 +85,7 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
             || StepContext.Try(() => SeatOf(context), out _) is not [var seat]
             || StepContext.Try(() => context.Step.BaseOfOwnBallot(context, Votes.Attendance.Unknown), out _)
                 is not { DependsOnWhoCame: true }
-            || Facts.OpenMeeting(seat, context.On)?.Sheet is not { } meeting
+            || Facts.UnrestrictedMeeting(seat, context.On)?.Sheet is not { } meeting
         )
             return;
         var isSameRoom =
@@ -112,19 +112,19 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
     /// <param name="Place">the other record's place, if it differs</param>
     private sealed record Difference(Text Words, string? Place);
 
-    private Difference? Compare(StepContext context, JsonElement own)
+    private Difference? Compare(StepContext context, JsonElement thisMeeting)
     {
         var step = context.Step;
         var isCompared = context.Item is { Together: null } && !WaitingVote.IsRestricted(State, step);
         if (
             !isCompared
-            || !SameMeeting.CameTogether(own)
+            || !SameMeeting.MetInPerson(thisMeeting)
             || StepContext.Try(() => SeatOf(context), out _) is not [var seat]
         )
             return null;
-        if (Facts.OpenMeeting(seat, context.On)?.Sheet is not { } other || !SameMeeting.CameTogether(other))
+        if (Facts.UnrestrictedMeeting(seat, context.On)?.Sheet is not { } other || !SameMeeting.MetInPerson(other))
             return null;
-        var differing = SameMeeting.Differences(own, other);
+        var differing = SameMeeting.Differences(thisMeeting, other);
         if (differing.Length == 0)
             return null;
         Text[] facts = [.. differing.Select(field => Describe(field, Value.GetValue(other, field)))];

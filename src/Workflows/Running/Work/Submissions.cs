@@ -73,7 +73,7 @@ internal sealed class Submissions(Run run) : RunPart(run)
         Run.FormChecks.CheckOutcomeRequirements(currentStep, outcome, done, data, errors);
         // a meeting or a step in parts may yet turn out not to take place, or not to end
         if (isFormValid || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
-            Run.FormChecks.Check(currentStep, outcome, done, data, errors, ends: settled?.Next is null, wrongFields);
+            Run.FormChecks.Check(currentStep, outcome, done, data, errors, completesStep: settled?.Next is null, wrongFields);
         return (settled, data);
     }
 
@@ -109,11 +109,11 @@ internal sealed class Submissions(Run run) : RunPart(run)
     private static Settled? SettleDespiteErrors(HumanStep step, StepContext context, JsonElement data, Errors errors)
     {
         var wrongFields = errors.Fields;
-        if (!wrongFields.All(step.SettlesWithout))
+        if (!wrongFields.All(step.CanSettleWithout))
             return null;
-        var ofResult = new Errors([]);
-        var settled = StepContext.Try(() => step.Settle(context, data, ofResult), out _);
-        errors.Add(ofResult.Without(path => wrongFields.Contains(Errors.FieldOf(path))));
+        var resultErrors = new Errors([]);
+        var settled = StepContext.Try(() => step.Settle(context, data, resultErrors), out _);
+        errors.Add(resultErrors.Without(path => wrongFields.Contains(Errors.FieldOf(path))));
         return settled;
     }
 }

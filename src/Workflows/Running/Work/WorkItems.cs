@@ -8,7 +8,7 @@ namespace Procedures.Running;
 internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
 {
     /// <summary>The work item of a step that has looped back to itself. The next work item takes over its side paths.</summary>
-    private int? replaced;
+    private int? replacedItemId;
 
     /// <summary>What the opener has given for the first form; null once a work item has it.</summary>
     internal JsonElement? FirstForm { get; private set; }
@@ -18,7 +18,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
     /// <summary>Passes the deadline and side paths of a step that loops back to itself on to the next work item.</summary>
     internal void PassOn(WorkItem item)
     {
-        replaced = item.Id;
+        replacedItemId = item.Id;
         Run.Deadlines.KeepFor(item);
     }
 
@@ -49,9 +49,9 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
             )
         );
         FirstForm = null;
-        foreach (var side in State.Tokens.Values.Where(side => replaced is { } before && side.Host == before))
+        foreach (var side in State.Tokens.Values.Where(side => replacedItemId is { } before && side.Host == before))
             Emit(new TokenPlaced(side with { Host = id }));
-        replaced = null;
+        replacedItemId = null;
         Run.Deadlines.StartFor(id, step);
         Run.Reminders.ScheduleRows(id, step);
         if (step.AutomaticCompletionDate(new StepContext(Run, step, State.WorkItems[id])) is { } day)
@@ -113,12 +113,12 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
     {
         var step = change.Step;
         var token = State.Tokens[item.Token];
-        var isOwnStep = step.Id == item.Step;
-        var isSame = isOwnStep && change.IsUnchanged;
+        var isSameStep = step.Id == item.Step;
+        var isSame = isSameStep && change.IsUnchanged;
         var isGivenByName = item.Assignees.Any(assignee =>
             assignee.How == Holder.Colleague && Run.Routing.HasAccess(assignee)
         );
-        var keepsAssignees = !IsPlain(item) || isOwnStep && isGivenByName;
+        var keepsAssignees = !IsPlain(item) || isSameStep && isGivenByName;
         var assignees = keepsAssignees ? item.Assignees : Run.Routing.Assignees(step, token);
         // delegated work stays with the delegate while the person who delegated it is still an assignee
         var staysClaimed = assignees.Any(assignee => assignee.Person == (item.DelegatedBy ?? item.ClaimedBy));

@@ -70,12 +70,12 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
             return false;
         if (assignees.Any(assignee => assignee.Person == claimant))
             return true;
-        var own = item.Assignees.FirstOrDefault(assignee => assignee.Person == claimant);
-        if (own is not null && Run.Routing.HasLostPost(own))
+        var claimantAssignee = item.Assignees.FirstOrDefault(assignee => assignee.Person == claimant);
+        if (claimantAssignee is not null && Run.Routing.HasLostPost(claimantAssignee))
             return false;
         if (item.DelegatedBy is { } delegator)
             return Facts.HasAccount(claimant) && CanKeepClaim(delegator, item with { DelegatedBy = null }, assignees);
-        return own switch
+        return claimantAssignee switch
         {
             { How: Holder.Colleague } => Facts.HasAccount(claimant),
             { How: Holder.AsSubstitute } => false,

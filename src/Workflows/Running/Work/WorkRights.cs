@@ -46,7 +46,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
             .Any(post => Facts.Organisations.IsWithin(organisation, post.Organisation, Today));
 
     /// <summary>Whether a command is about a step that the subject may handle in their own case.</summary>
-    internal bool IsOwnStep(Command command) =>
+    internal bool IsStepForSubject(Command command) =>
         command switch
         {
             WorkItemCommand work => State.WorkItems.GetValueOrDefault(work.WorkItem) is { } item

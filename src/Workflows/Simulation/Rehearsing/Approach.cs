@@ -34,14 +34,14 @@ internal sealed class Approach
         return condition switch
         {
             Not not => Distance(not.Condition, !answer, values),
-            All all => answer ? Each(all.Conditions).Sum() : Nearest(all.Conditions),
-            Any any => answer ? Nearest(any.Conditions) : Each(any.Conditions).Sum(),
+            All all => answer ? DistancesOf(all.Conditions).Sum() : Nearest(all.Conditions),
+            Any any => answer ? Nearest(any.Conditions) : DistancesOf(any.Conditions).Sum(),
             _ => condition.Holds(values) == answer ? 0 : 1,
         };
 
-        IEnumerable<int> Each(ImmutableArray<Condition> parts) => parts.Select(part => Distance(part, answer, values));
+        IEnumerable<int> DistancesOf(ImmutableArray<Condition> parts) => parts.Select(part => Distance(part, answer, values));
 
-        int Nearest(ImmutableArray<Condition> parts) => Each(parts).DefaultIfEmpty(1).Min();
+        int Nearest(ImmutableArray<Condition> parts) => DistancesOf(parts).DefaultIfEmpty(1).Min();
     }
 
     /// <summary>The line by which a search from the start first comes to each node.</summary>

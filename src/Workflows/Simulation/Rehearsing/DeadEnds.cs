@@ -25,7 +25,7 @@ internal sealed class DeadEnds(Walk walk)
         var currentStep = node as HumanStep;
         var fields = lacking.Select(path => Definition.FieldAt(path, currentStep)).ToArray();
         if (!fields.All(IsTyped) || fields.FirstOrDefault(IsEmpty) is not var (step, field))
-            return Stop(node, new(fault.Reason, fault.English));
+            return ReportStop(node, new(fault.Reason, fault.English));
 
         Text advice = walk.State.Visits.ContainsKey(step.Id)
             ? new("Đề nghị đặt trường này là bắt buộc.", "Make that field required.")
@@ -45,10 +45,10 @@ internal sealed class DeadEnds(Walk walk)
             !Definition.Map.From(step.Id, HumanStep.Overdue).IsEmpty
             || step.Outcomes.Any(outcome => outcome.ByItself is not null);
         if (HasOtherPath || endsByTime)
-            return Stop(step, refusal);
+            return ReportStop(step, refusal);
         if (
             step.Outcomes.All(FormReader.RequiresCompleteForm)
-            && step.Fields.Except(step.OwnFields).FirstOrDefault(HasNoValidValue) is { } field
+            && step.Fields.Except(step.KindFields).FirstOrDefault(HasNoValidValue) is { } field
         )
         {
             Text why = new(
@@ -59,7 +59,7 @@ internal sealed class DeadEnds(Walk walk)
         }
         var blockers = step.Outcomes.Select(outcome => BlockerOf(step, outcome)).ToArray();
         if (blockers.Contains(null))
-            return Stop(step, refusal);
+            return ReportStop(step, refusal);
         Text noOutcome = new(
             "Với nội dung đã nhập ở các bước trước, không chọn được kết quả nào. Đề nghị xem lại điều kiện của các kết quả.",
             "No outcome is available with the data entered so far. Check the outcome conditions."
@@ -98,10 +98,10 @@ internal sealed class DeadEnds(Walk walk)
             "Bước này cứ mở thêm mãi. Đề nghị xem lại các nhánh song song.",
             "The step keeps starting new copies of itself. Check the parallel branches."
         );
-        return Stop(node, why);
+        return ReportStop(node, why);
     }
 
-    public RehearsalFinding Stop(Node node, Text why)
+    public RehearsalFinding ReportStop(Node node, Text why)
     {
         Text sentence = new(
             $"Hồ sơ thử không qua được bước “{node.Label.Vi}”. {why.Vi}",
@@ -145,7 +145,7 @@ internal sealed class DeadEnds(Walk walk)
             return null;
         return step
             .Checks.Where(check => !check.Warns && (check.Outcomes.IsEmpty || check.Outcomes.Contains(outcome.Id)))
-            .Select(check => check.Applied)
+            .Select(check => check.EffectiveCondition)
             .Append(outcome.When)
             .OfType<Condition>()
             .Where(condition => !condition.References.Any(path => path.IsRule))

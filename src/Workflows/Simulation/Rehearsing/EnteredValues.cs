@@ -6,7 +6,7 @@ namespace Procedures.Simulation;
 /// <summary>Finds out which fields a term or a condition depends on.</summary>
 internal static class EnteredValues
 {
-    private const string Terms = "terms.";
+    private const string TermsPrefix = "terms.";
 
     /// <summary>Replaces each named term by what it reads, and leaves out the rules.</summary>
     public static ImmutableArray<Reference> Expand(this Definition definition, IEnumerable<Reference> references)
@@ -18,8 +18,8 @@ internal static class EnteredValues
         {
             if (reference.IsRule || !seen.Add(reference.Name))
                 continue;
-            var isTerm = reference.Name.StartsWith(Terms, StringComparison.Ordinal);
-            if (isTerm && definition.Terms.TryGetValue(reference.Name[Terms.Length..], out var term))
+            var isTerm = reference.Name.StartsWith(TermsPrefix, StringComparison.Ordinal);
+            if (isTerm && definition.Terms.TryGetValue(reference.Name[TermsPrefix.Length..], out var term))
                 term.References.ToList().ForEach(open.Enqueue);
             else
                 found.Add(reference);
@@ -28,15 +28,15 @@ internal static class EnteredValues
     }
 
     /// <summary>The step and the field that a path names; null for any other value, such as one of the register.</summary>
-    /// <param name="own">the step whose fields may be named without it</param>
+    /// <param name="currentStep">the step whose fields may be named without it</param>
     public static (HumanStep Step, Field Field)? FieldAt(
         this Definition definition,
         Reference reference,
-        HumanStep? own = null
+        HumanStep? currentStep = null
     )
     {
         var names = reference.Name.Split('.');
-        var step = names.Length == 1 ? own : definition.Nodes.GetValueOrDefault(names[0]) as HumanStep;
+        var step = names.Length == 1 ? currentStep : definition.Nodes.GetValueOrDefault(names[0]) as HumanStep;
         var isPlain = names.Length <= 2 && reference.Rows.IsEmpty;
         return isPlain && step?.Field(names[^1]) is { } field ? (step, field) : null;
     }

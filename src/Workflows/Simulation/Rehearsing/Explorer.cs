@@ -37,13 +37,13 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
 
     /// <summary>Returns every moment that the case reaches, as it reaches it.</summary>
     /// <param name="missing">the nodes to steer to, before any other turn is tried. It is read again after each of them</param>
-    public IEnumerable<Walk> From(Walk start, params IEnumerable<string> missing)
+    public IEnumerable<Walk> Explore(Walk start, params IEnumerable<string> missing)
     {
         foreach (var walk in UsualPathFrom(start))
             yield return walk;
         foreach (var target in missing)
         {
-            if (steering.To(target, start) is not [.. var before, var arrived])
+            if (steering.SteerTo(target, start) is not [.. var before, var arrived])
                 continue;
             foreach (var walk in before.Concat(UsualPathFrom(arrived with { Answers = target })))
                 yield return walk;
@@ -64,7 +64,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         while (!IsCutShort && pendingTurns.TryDequeue(out var pending))
         {
             if (
-                !playedTurns.Contains(pending.Turn.Name) && Take(pending.From, pending.Turn) is { Failure: null } turned
+                !playedTurns.Contains(pending.Turn.Name) && PlayTurn(pending.From, pending.Turn) is { Failure: null } turned
             )
                 return turned;
         }
@@ -83,7 +83,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         if (!positions.Add(walk.Position))
             return StopAt(walk, new DeadEnds(walk).ReportLoop());
         if (walk.State.Suspension is { } suspension)
-            return NullIfFailed(Play(walk, new() { Do = "resume", By = PossibleTurns.Person(suspension.By) }));
+            return NullIfFailed(Play(walk, new() { Do = "resume", By = PossibleTurns.PersonAlias(suspension.By) }));
 
         PlanInterrupts(walk);
         // the path of a missed deadline comes first, because it ends with the step that was late
@@ -95,7 +95,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     }
 
     /// <summary>Only a fork inside a loop can put more tokens than this at a node.</summary>
-    private int MaxTokensAt(string node) => 2 * definition.Map.Incoming(node) + 2;
+    private int MaxTokensAt(string node) => 2 * definition.Map.CountIncoming(node) + 2;
 
     private Walk? Complete(Walk walk, WorkItem item)
     {
@@ -115,7 +115,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
             .Select(days => Play(walk, walk.WaitUntil(walk.Province.Today.AddDays(days))))
             .TakeWhile(waited => waited.Failure is null)
             .Select(waited => Play(waited, usual));
-        var others = turns.Outcomes(walk, item).Concat(turns.Answers(walk, item)).Select(turn => Take(walk, turn));
+        var others = turns.Outcomes(walk, item).Concat(turns.Answers(walk, item)).Select(turn => PlayTurn(walk, turn));
         var passed = later.Concat(others).FirstOrDefault(next => next.Failure is null);
 
         var step = definition.Step(item.Step);
@@ -123,7 +123,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         var deadEnds = new DeadEnds(refused);
         StopAt(
             refused,
-            passed is null ? deadEnds.ReportRefused(step, refused.Failure!) : deadEnds.Stop(step, refused.Failure!)
+            passed is null ? deadEnds.ReportRefused(step, refused.Failure!) : deadEnds.ReportStop(step, refused.Failure!)
         );
         return passed;
     }
@@ -137,7 +137,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         );
         try
         {
-            Plan(walk, untried.Select(interrupt => PossibleTurns.Raising(interrupt, walk)).OfType<Turn>());
+            Plan(walk, untried.Select(interrupt => PossibleTurns.ForInterrupt(interrupt, walk)).OfType<Turn>());
         }
         catch (RuleFaultException)
         {
@@ -157,7 +157,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     private bool IsWorthTrying(string turn) =>
         !playedTurns.Contains(turn) && attempts.GetValueOrDefault(turn) < MaxAttempts;
 
-    private Walk Take(Walk walk, Turn turn)
+    private Walk PlayTurn(Walk walk, Turn turn)
     {
         var next = Play(walk, turn.Step);
         if (next.Failure is null)

@@ -28,7 +28,7 @@ public sealed record MoveRehearsal(
     {
         if (Rehearsal.Open(From, given, setting with { Earlier = From }, definitions, cancel) is not { } opened)
             return null;
-        var waiting = new Explorer(From, cancel).From(opened).FirstOrDefault(IsAtStep);
+        var waiting = new Explorer(From, cancel).Explore(opened).FirstOrDefault(IsAtStep);
         if (waiting?.Then(new() { Do = "migrate", Mapping = Mapping }) is not { Failure: null } moved)
             return null;
         return new(

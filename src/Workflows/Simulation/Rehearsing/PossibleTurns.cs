@@ -26,7 +26,7 @@ internal sealed class PossibleTurns(Definition definition)
             RequiredOnly = true,
         };
 
-    public static string Person(PersonId person) =>
+    public static string PersonAlias(PersonId person) =>
         string.Create(CultureInfo.InvariantCulture, $"@person-{person.Value}");
 
     /// <summary>The outcomes that somebody chooses. A return is tried to each step that the case has passed.</summary>
@@ -70,7 +70,7 @@ internal sealed class PossibleTurns(Definition definition)
         if (!step.Outcomes.Any(outcome => outcome.Computed))
             return [];
         var actor = item.Assignees.Select(SimulatedProvince.ActorOf).FirstOrDefault(Actor.Clock);
-        var offer = walk.Province.Look(walk.Case, item.Id, actor);
+        var offer = walk.Province.PreviewTask(walk.Case, item.Id, actor);
         // a campaign ends as incomplete only after its last day
         var completion = step.Campaign is null
             ? Usual(item)
@@ -97,7 +97,7 @@ internal sealed class PossibleTurns(Definition definition)
     }
 
     /// <summary>The event or withdrawal, raised by the first person who may; null if it cannot be raised now.</summary>
-    public static Turn? Raising(Interrupt interrupt, Walk walk) => walk.Province.Evaluate(walk.Case, run =>
+    public static Turn? ForInterrupt(Interrupt interrupt, Walk walk) => walk.Province.Evaluate(walk.Case, run =>
         {
             if (!run.Interrupts.Fits(interrupt))
                 return null;
@@ -110,7 +110,7 @@ internal sealed class PossibleTurns(Definition definition)
             {
                 Do = interrupt.Command,
                 Interrupt = interrupt.Id,
-                By = raiser is null ? null : Person(raiser.Person),
+                By = raiser is null ? null : PersonAlias(raiser.Person),
                 Data = FormReader.Example(form, null, run.Values(), run.Today, new RunDirectory(run, run.Today)),
             };
             return new Turn(interrupt.Id, step);

@@ -27,7 +27,7 @@ public sealed class Rehearsal
     {
         definition = start.Case.Definition;
         var explorer = new Explorer(definition, cancel);
-        foreach (var walk in explorer.From(start, targets.Where(node => !reachedNodes.Contains(node))))
+        foreach (var walk in explorer.Explore(start, targets.Where(node => !reachedNodes.Contains(node))))
         {
             reachedNodes.UnionWith(walk.NewlyReached);
             foreach (var @event in walk.NewEvents)

@@ -19,7 +19,7 @@ internal sealed class Steering(Definition definition, CancellationToken cancel)
     public bool IsCutShort => Moves >= MaxMoves;
 
     /// <summary>Returns the moments from the start to the node, or nothing if the case did not get there.</summary>
-    public List<Walk> To(string target, Walk start)
+    public List<Walk> SteerTo(string target, Walk start)
     {
         var approach = new Approach(definition, target);
         var positions = new HashSet<string>();

@@ -41,9 +41,9 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     public ImmutableArray<Outcome> Answers { get; init; } = [];
     internal bool HasReceipts => Asked.Receipts is not null;
 
-    internal override HumanStep Within(ProcedureHead procedure)
+    internal override HumanStep InProcedure(ProcedureHead procedure)
     {
-        var definition = AnswerWorkflow.Read(Asked, procedure.Get(Id));
+        var definition = AnswerWorkflow.Build(Asked, procedure.ForStep(Id));
         return this with
         {
             Opened = Opened with
@@ -53,22 +53,22 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         };
     }
 
-    internal override CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today)
+    internal override CampaignLaunched CreateLaunchEvent(CaseState @case, Facts facts, IValues values, DateOnly today)
     {
-        var launched = base.Launched(@case, facts, values, today);
+        var launched = base.CreateLaunchEvent(@case, facts, values, today);
         // a consultation has no period, because one organisation may be asked twice in a month
         return launched with
         {
             Period = null,
             Given = launched
                 .Given.SetItem(AnswerWorkflow.Until, JsonSerializer.SerializeToElement(LastDayFrom(today, values)))
-                .SetItem(AnswerWorkflow.Number, JsonSerializer.SerializeToElement(NumberOfRound(@case)))
+                .SetItem(AnswerWorkflow.Number, JsonSerializer.SerializeToElement(AnswerNumberPrefix(@case)))
                 .SetItem(AskedBy, JsonSerializer.SerializeToElement(AskingOrganisation(@case, facts))),
         };
     }
 
     /// <summary>Returns the prefix of the answers' numbers. A second consultation of a case gets "-L2", so that its numbers are unique.</summary>
-    private string NumberOfRound(CaseState @case)
+    private string AnswerNumberPrefix(CaseState @case)
     {
         var ended = @case
             .Visits.Where(visit => visit.Value.Record?.TryGetProperty(AnswerWorkflow.Silent, out _) == true)
@@ -89,20 +89,20 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal override Settled? End(StepContext context, CampaignCounts counts)
     {
         var isOver = LastDay(context) is { } last && last < context.Today;
-        var isEnough = counts.Done >= Needed(context, counts);
+        var isEnough = counts.Done >= AnswersNeeded(context, counts);
         if (counts.Open > 0 && !isOver)
             return null;
         var silent = Math.Max(0, counts.Scope - counts.Done);
         var record = JsonSerializer.SerializeToNode(counts, CaseJson.Options)!.AsObject();
         record["answered"] = counts.Done;
         record[AnswerWorkflow.Silent] = silent;
-        return new(counts.Open == 0 || isEnough ? Complete : Incomplete, Words(counts, silent))
+        return new(counts.Open == 0 || isEnough ? Complete : Incomplete, DescribeCounts(counts, silent))
         {
             Record = JsonSerializer.SerializeToElement(record),
         };
     }
 
-    internal override MilestoneMoved? Extended(StepContext context, CampaignCounts counts)
+    internal override MilestoneMoved? TryExtend(StepContext context, CampaignCounts counts)
     {
         if (
             Extension is null
@@ -112,7 +112,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         )
             return null;
         var to = context.After(last, Extension);
-        var reason = $"Mới có {counts.Done}/{counts.Scope} trả lời, cần {Needed(context, counts)}.";
+        var reason = $"Mới có {counts.Done}/{counts.Scope} trả lời, cần {AnswersNeeded(context, counts)}.";
         return to <= last
             ? null
             : new(
@@ -132,7 +132,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     // with receipts, members who were not reached yet stay on the list after the asking case has moved on
     internal override bool EndsItsCases(bool answered) => !answered || !HasReceipts;
 
-    private int Needed(StepContext context, CampaignCounts counts) =>
+    private int AnswersNeeded(StepContext context, CampaignCounts counts) =>
         Minimum is null
             ? counts.Scope
             : context.Rule(Minimum).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope));
@@ -147,7 +147,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         values.AddWorkingDays(from, values.Rule(AnswerWithin).Whole ?? 0);
 
     /// <summary>Writes the counts as "12/30", never "12 + 11", because silence does not count as agreement.</summary>
-    private Text Words(CampaignCounts counts, int silent)
+    private Text DescribeCounts(CampaignCounts counts, int silent)
     {
         var tally = Answers
             .Where(answer => counts.Count.ContainsKey(answer.Id))
@@ -183,8 +183,8 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     public override ImmutableArray<RecordPath> Paths =>
         [
             .. ResultPaths.Where(path => path.Path != "areas"),
-            .. OfAnswers,
-            .. Answers.Select(answer => OfResults.ForItem(answer.Id, answer.Label)),
+            .. AnswerCountPaths,
+            .. Answers.Select(answer => ResultCountPath.ForItem(answer.Id, answer.Label)),
             .. Form.Where(formField => formField is { Type: FieldType.Number, ReadOnly: false })
                 .Select(formField => new RecordPath($"sum.{formField.Id}", RecordPath.Number, formField.Label)),
             .. HasReceipts
@@ -206,14 +206,14 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             {
                 Columns =
                 [
-                    new(GivenAnswer.By, RecordPath.Text, new("Ai trả lời", "Respondent")),
-                    new(GivenAnswer.AtOrganisation, RecordPath.Organisation, new("Đơn vị trả lời", "Responding unit")),
+                    new(GivenAnswer.WhoKey, RecordPath.Text, new("Ai trả lời", "Respondent")),
+                    new(GivenAnswer.OrganisationKey, RecordPath.Organisation, new("Đơn vị trả lời", "Responding unit")),
                     new(
-                        GivenAnswer.ByMember,
+                        GivenAnswer.MemberKey,
                         RecordPath.Member,
                         new("Đồng chí được hỏi riêng", "Member consulted individually")
                     ),
-                    new(GivenAnswer.Answer, RecordPath.Text, new("Trả lời", "Answer")),
+                    new(GivenAnswer.AnswerKey, RecordPath.Text, new("Trả lời", "Answer")),
                     .. Form.SelectMany(formField =>
                         formField
                             .Fields.Select(inner => new RecordPath(
@@ -227,7 +227,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             },
         ];
 
-    internal static readonly ImmutableArray<RecordPath> OfAnswers =
+    internal static readonly ImmutableArray<RecordPath> AnswerCountPaths =
     [
         new("answered", RecordPath.Number, new("Đã trả lời", "Answered")),
         new(AnswerWorkflow.Silent, RecordPath.Number, new("Im lặng", "No response")),
@@ -243,7 +243,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 internal static class ConsultationKind
 {
     /// <summary>These properties belong to the answer, not to the step that asks for it.</summary>
-    internal static readonly string[] OfAnswer =
+    internal static readonly string[] AnswerProperties =
     [
         "fields",
         "deadline",
@@ -298,8 +298,8 @@ internal static class ConsultationKind
         Paths =
         [
             .. SubCases.ResultPaths.Where(path => path.Path != "areas"),
-            .. Consultation.OfAnswers,
-            SubCases.OfResults with
+            .. Consultation.AnswerCountPaths,
+            SubCases.ResultCountPath with
             {
                 EachOf = "answers",
             },
@@ -381,8 +381,8 @@ internal static class ConsultationKind
     private static Consultation Read(Source activity, string id, Text label)
     {
         var answers = Items(activity["answers"].Input);
-        var form = FieldReader.Fields(activity["fields"].Input);
-        var scope = CampaignReader.Scope(activity["for"].Input);
+        var form = FieldReader.ReadFields(activity["fields"].Input);
+        var scope = CampaignReader.ReadScope(activity["for"].Input);
         var asked = new AskedAnswer(
             label,
             Node(activity["answerBy"].Input),
@@ -390,11 +390,11 @@ internal static class ConsultationKind
             answers.Count == 0 ? (JsonArray)DefaultAnswers.DeepClone() : answers,
             Node(activity["together"].Input),
             activity["ladder"].Input.Text,
-            activity["instructions"].Input.Words(activity["en"]["instructions"].Text),
+            activity["instructions"].Input.ReadLocalizedText(activity["en"]["instructions"].Text),
             Items(activity["receipts"].Input) is { Count: > 0 } receipts ? receipts : null
         )
         {
-            Question = activity["question"].Input.Words(),
+            Question = activity["question"].Input.ReadLocalizedText(),
         };
         var step = new Consultation(id, label)
         {
@@ -458,13 +458,13 @@ internal static class ConsultationKind
                 ],
             },
         };
-        return StepReader.Human(activity.Without(OfAnswer), step, Kind!);
+        return StepReader.ReadHumanStep(activity.Without(AnswerProperties), step, Kind!);
     }
 
     private static IEnumerable<UnitColumn> ColumnsOf(ImmutableArray<Field> form, AskedAnswer asked)
     {
         if (asked.Receipts is null)
-            yield return Column(GivenAnswer.Answer, new("Trả lời", "Answer"), $"{AnswerWorkflow.Answer}.outcome");
+            yield return Column(GivenAnswer.AnswerKey, new("Trả lời", "Answer"), $"{AnswerWorkflow.Answer}.outcome");
         else
             foreach (var term in new[] { AnswerWorkflow.Reached, AnswerWorkflow.Expected })
                 yield return Column(term, new(term), $"terms.{term}");

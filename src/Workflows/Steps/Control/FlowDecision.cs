@@ -15,7 +15,7 @@ public sealed record FlowDecision(string Id, Text Label, Condition Condition) : 
         [Condition.Holds(values) ? "True" : "False"];
 
     internal override void Arrive(Run run, Token token, Returned? returned) =>
-        run.Take(token, ChooseRoute(run.Values()));
+        run.TakeRoute(token, ChooseRoute(run.Values()));
 }
 
 internal static class FlowDecisionKind

@@ -30,7 +30,7 @@ internal static class FlowJoinKind
             new FlowJoin(
                 id,
                 label,
-                Enum.Parse<JoinMode>(StepReader.Mode(activity["mode"].Input, [.. Enum.GetNames<JoinMode>()]))
+                Enum.Parse<JoinMode>(StepReader.ReadMode(activity["mode"].Input, [.. Enum.GetNames<JoinMode>()]))
             )
     )
     {

@@ -41,7 +41,7 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
             .Select(bits => ports.Where((_, at) => (bits >> at & 1) != 0).ToImmutableArray());
 
     internal override void Arrive(Run run, Token token, Returned? returned) =>
-        run.Take(token, ChooseRoute(run.Values()));
+        run.TakeRoute(token, ChooseRoute(run.Values()));
 
     internal override ImmutableArray<string> ChooseRoute(IValues values)
     {
@@ -71,7 +71,7 @@ internal static class FlowSwitchKind
                 id,
                 label,
                 [.. activity["cases"].Input.Items.Select(Case)],
-                StepReader.Mode(activity["mode"].Input, "MatchFirst", "MatchAny") == "MatchAny"
+                StepReader.ReadMode(activity["mode"].Input, "MatchFirst", "MatchAny") == "MatchAny"
             )
     )
     {

@@ -40,14 +40,14 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     // the launch part has no fields
     public override Text? Act => Fields.IsEmpty ? new("Phát động", "Launch") : new("Ghi thay đổi", "Save changes");
 
-    private bool OfMembers => Opened.Opens.Any(opens => opens.For is MembersIn);
-    private bool OfBoth => OfMembers && Opened.Opens.Any(opens => opens.For is OrganisationsIn);
+    private bool OpensForMembers => Opened.Opens.Any(opens => opens.For is MembersIn);
+    private bool OpensForBoth => OpensForMembers && Opened.Opens.Any(opens => opens.For is OrganisationsIn);
 
     /// <summary>A case that returns after the last day continues with adjusting, because the scope is fixed only once.</summary>
     internal override Part? FirstPart(StepContext context) =>
         context.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.FirstPart(context);
 
-    internal override ImmutableArray<Part> OwnParts =>
+    internal override ImmutableArray<Part> KindParts =>
         AtOnce
             ? []
             :
@@ -67,21 +67,21 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                             MinItems = 1,
                             Fields =
                             [
-                                .. OfMembers
+                                .. OpensForMembers
                                     ?
                                     [
                                         new Field("member", FieldType.Member, new("Đảng viên", "Member"))
                                         {
-                                            Required = !OfBoth,
+                                            Required = !OpensForBoth,
                                         },
                                     ]
                                     : Array.Empty<Field>(),
-                                .. !OfMembers || OfBoth
+                                .. !OpensForMembers || OpensForBoth
                                     ?
                                     [
                                         new Field("organisation", FieldType.Organisation, new("Đơn vị", "Organisation"))
                                         {
-                                            Required = !OfBoth,
+                                            Required = !OpensForBoth,
                                         },
                                     ]
                                     : Array.Empty<Field>(),
@@ -115,7 +115,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Returns the event that launches the campaign of this step now.</summary>
-    internal virtual CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today) =>
+    internal virtual CampaignLaunched CreateLaunchEvent(CaseState @case, Facts facts, IValues values, DateOnly today) =>
         Launch.Create(Id, Label, Opened, @case, facts, values, today);
 
     /// <summary>Returns the step's result for these counts of its cases; null: it keeps waiting.</summary>
@@ -140,7 +140,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 )
             )
             {
-                Record = Settled.Recorded(counts),
+                Record = Settled.SerializeRecord(counts),
             };
     }
 
@@ -149,7 +149,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
 
     private Settled? LaunchNow(StepContext context, Errors errors)
     {
-        var launched = Launched(context.Case, context.Facts, context.Values, context.Today);
+        var launched = CreateLaunchEvent(context.Case, context.Facts, context.Values, context.Today);
         if (context.Case.Visits.TryGetValue(Id, out var before))
             throw new RefusedException(
                 CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate)
@@ -157,7 +157,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         if (Launch.CheckOrder([.. Launch.DueDates(Opened, context.Facts, context.Values)]) is { } refusal)
             throw new RefusedException(refusal);
         return errors.IsEmpty
-            ? Settled.Then(
+            ? Settled.ContinueWithPart(
                 Adjusting,
                 new(
                     $"Đã phát động “{launched.Name}”, phạm vi theo danh sách ngày {launched.On.Print()}.",
@@ -175,11 +175,11 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         var changes = ImmutableArray.CreateBuilder<ScopeChange>();
         foreach (var (index, row) in Value.GetValue(data, Rows).Items.OfType<ObjectValue>().Index())
         {
-            var isPerson = OfMembers && (!OfBoth || Value.GetValue(row.Json, "member").Number is not null);
+            var isPerson = OpensForMembers && (!OpensForBoth || Value.GetValue(row.Json, "member").Number is not null);
             var field = isPerson ? "member" : "organisation";
             if (Value.GetValue(row.Json, field).Number is not { } number)
             {
-                if (OfBoth)
+                if (OpensForBoth)
                     errors.Add(
                         $"{Rows}[{index}].member",
                         new("Đồng chí chọn đảng viên hoặc đơn vị.", "Choose a member or an organisation.")
@@ -198,9 +198,9 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 (int)number
             ).Row;
             var added = Value.GetValue(row.Json, Change).Print() == Add;
-            if (added && IsBeyondUnit(organisation, context))
+            if (added && IsOutsideUnit(organisation, context))
                 errors.Add($"{Rows}[{index}].{field}", CampaignRefusals.OutsideUnit);
-            else if (ScopeError(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
+            else if (ScopeError(context.Facts.ScopeStandingOf(context.Case.Id, Id, key), name, added) is { } sentence)
                 errors.Add($"{Rows}[{index}].{field}", sentence);
             else
                 changes.Add(
@@ -220,7 +220,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         var addedCount = changes.Count(change => change.Added);
         var removedCount = changes.Count(change => !change.Added);
-        return Settled.Then(
+        return Settled.ContinueWithPart(
             Adjusting,
             new(
                 $"Phạm vi: thêm {addedCount}, bớt {removedCount}.",
@@ -233,7 +233,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>A unit's own campaign opens no cases in other units.</summary>
-    private bool IsBeyondUnit(OrganisationId organisation, StepContext context) =>
+    private bool IsOutsideUnit(OrganisationId organisation, StepContext context) =>
         Opened.Adopts
         && Opened.Opens.All(opens => opens.Under is null)
         && !context.Facts.Organisations.IsWithin(organisation, context.Case.Organisation, context.Today);
@@ -242,9 +242,9 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         (status, added) switch
         {
             ({ IsMeant: true, Number: { } number }, true) => CampaignRefusals.OpenAlready(name, number).Sentence,
-            ({ IsMeant: true }, true) => CampaignRefusals.InScope(name),
+            ({ IsMeant: true }, true) => CampaignRefusals.AlreadyInScope(name),
             (null or { IsMeant: false }, false) => CampaignRefusals.NotInScope(name),
-            ({ State: "done", DoneOn: { } on }, false) => CampaignRefusals.Done(name, on),
+            ({ State: "done", DoneOn: { } on }, false) => CampaignRefusals.AlreadyFinished(name, on),
             _ => null,
         };
 
@@ -296,7 +296,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     public override ImmutableArray<RecordPath> Paths =>
-        [.. ResultPaths, .. Opened.Results.Select(result => OfResults.ForItem(result.Id, result.Label))];
+        [.. ResultPaths, .. Opened.Results.Select(result => ResultCountPath.ForItem(result.Id, result.Label))];
 
     /// <summary>
     /// Adds a path for each result to the campaign's figures. Its label names the subjects, because several procedures may have a result
@@ -306,7 +306,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         [
             .. ResultPaths,
             .. Opened.Results.Select(result =>
-                OfResults.ForItem(
+                ResultCountPath.ForItem(
                     result.Id,
                     Opened.Opens.FirstOrDefault(opens => opens.Procedure == result.Of)?.For.Subjects is { } subjects
                         ? new($"Xếp “{result.Label.Vi}”, {subjects.Vi}", $"“{result.Label.En}”, {subjects.En}")
@@ -338,7 +338,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         },
     ];
 
-    internal static readonly RecordPath OfResults = new("count.{id}", "number", new("{name}", "{name}"))
+    internal static readonly RecordPath ResultCountPath = new("count.{id}", "number", new("{name}", "{name}"))
     {
         EachOf = "results",
     };
@@ -354,7 +354,7 @@ internal static class SubCasesKind
             "Opens a case for each unit or member in scope, tracks milestones and waits for the results."
         ),
         (activity, id, label) =>
-            StepReader.Human(
+            StepReader.ReadHumanStep(
                 activity,
                 new SubCases(id, label)
                 {
@@ -379,7 +379,7 @@ internal static class SubCasesKind
             new(SubCases.Incomplete, new("Hết hạn", "Deadline reached")) { Computed = true },
         ],
         Ports = StepKind.Overdue,
-        Paths = [.. SubCases.ResultPaths, SubCases.OfResults],
+        Paths = [.. SubCases.ResultPaths, SubCases.ResultCountPath],
         Asks = new Dictionary<string, Asked>
         {
             ["opens.for.organisations"] = Asked.EachInScope,

@@ -15,7 +15,7 @@ public sealed record WaitStep(string Id, Text Label, Term Until) : Node(Id, Labe
     internal override Term WaitsUntil => Until;
     public override IEnumerable<Use> Uses => Use.Term("until", Until);
 
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.Timers.Await(token, this);
+    internal override void Arrive(Run run, Token token, Returned? returned) => run.Timers.StartWait(token, this);
 }
 
 internal static class WaitKind

@@ -62,16 +62,16 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
 
-    internal override ImmutableArray<Part> OwnParts => ElectionFields.Parts(this);
+    internal override ImmutableArray<Part> KindParts => ElectionFields.Parts(this);
 
-    public override ImmutableArray<RecordPath> Paths => [.. ElectionRecord.Paths, .. ElectionRecord.OnPaper];
+    public override ImmutableArray<RecordPath> Paths => [.. ElectionRecord.Paths, .. ElectionRecord.PaperOnlyPaths];
 
     internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. MinutesPaths.OfElection];
 
     public override IEnumerable<Use> Uses =>
         [
-            .. Use.Known("elects.body", body: Body),
-            .. Use.Known("elects.role", role: Role),
+            .. Use.PostOrBodyKind("elects.body", body: Body),
+            .. Use.PostOrBodyKind("elects.role", role: Role),
             .. Use.Step("meeting", Meeting, "meeting"),
             .. Use.Term("seats", Seats),
             .. Use.Value("proposed", Proposed),
@@ -93,19 +93,19 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
         context.Values.GetValue($"{Meeting}.meetingDate").Day ?? context.On;
 
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        Work(context).CurrentFields(context.Step.Fields);
+        CurrentForm(context).CurrentFields(context.Step.Fields);
 
-    internal override JsonObject Prefill(StepContext context) => Work(context).Prefill();
+    internal override JsonObject Prefill(StepContext context) => CurrentForm(context).Prefill();
 
-    internal override JsonObject Example(StepContext context) => Work(context).Example();
+    internal override JsonObject Example(StepContext context) => CurrentForm(context).Example();
 
     internal override OfferedSheet? Offer(StepContext context) =>
-        StepContext.Try(() => Work(context).Offer(), out var error) ?? new OfferedSheet { Trouble = error };
+        StepContext.Try(() => CurrentForm(context).Offer(), out var error) ?? new OfferedSheet { Trouble = error };
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
-        Work(context with { Typed = data }).Settle(errors);
+        CurrentForm(context with { Typed = data }).Settle(errors);
 
-    private IElectionWork Work(StepContext context) =>
+    private IElectionWork CurrentForm(StepContext context) =>
         context.Part!.Id == List ? new ElectionListWork(this, context) : new ElectionBallotWork(this, context);
 
     /// <summary>
@@ -299,16 +299,16 @@ internal static class ElectionKind
         var body = elects["body"].Text;
         var role = elects["role"].Text;
         if (body is null == role is null)
-            elects.Error(
+            elects.ReportError(
                 "Bầu chức danh: chọn một tập thể, hoặc một chức danh.",
                 "Choose the body or post to be elected."
             );
         if (!surplus["required"].IsNothing && surplus["max"].IsNothing)
-            surplus.Error(
+            surplus.ReportError(
                 "Bắt buộc có số dư thì cần đặt cả số dư nhiều nhất.",
                 "If surplus candidates are required, also set the maximum."
             );
-        return StepReader.Human(
+        return StepReader.ReadHumanStep(
             activity,
             new Election(id, label)
             {

@@ -12,8 +12,8 @@ internal sealed class ElectionBallotWork : IElectionWork
 {
     private readonly Election step;
     private readonly StepContext context;
-    private readonly ElectionRecord before;
-    private readonly ImmutableArray<RollChange> changes;
+    private readonly ElectionRecord recordSoFar;
+    private readonly ImmutableArray<RollChange> rollChanges;
     private readonly ElectionDay day;
     private readonly RuleValue threshold;
     private readonly VoteBase @base;
@@ -23,25 +23,25 @@ internal sealed class ElectionBallotWork : IElectionWork
     {
         this.step = step;
         this.context = context;
-        before = ElectionListWork.SoFar(step, context);
-        changes = [.. before.Changes, .. ElectionForm.Changes(context.Typed)];
-        day = new(step, context, changes);
+        recordSoFar = ElectionListWork.ReadRecordSoFar(step, context);
+        rollChanges = [.. recordSoFar.Changes, .. ElectionForm.Changes(context.Typed)];
+        day = new(step, context, rollChanges);
         threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
-        present = day.Present(@base);
+        present = day.CountPresent(@base);
     }
 
-    private Round CurrentRound => before.Course.Next!;
-    private bool IsVoid => ElectionForm.Yes(context.Typed, ElectionFields.Void);
+    private Round CurrentRound => recordSoFar.Course.Next!;
+    private bool IsVoid => ElectionForm.IsYes(context.Typed, ElectionFields.Void);
 
     public ImmutableArray<Field> CurrentFields(ImmutableArray<Field> fields)
     {
         var lacksQuorum = day.QuorumError() is not null;
-        var nextRound = Counted(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
+        var nextRound = CourseAfterRound(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
         return
         [
             .. day.AdaptFields(fields)
-                .Where(IsAsked)
+                .Where(IsShown)
                 .Select(field =>
                     field.Id switch
                     {
@@ -74,7 +74,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 ),
         ];
 
-        bool IsAsked(Field field) =>
+        bool IsShown(Field field) =>
             field.Id switch
             {
                 ElectionFields.MeetingDate or ElectionFields.RollChanges or ElectionFields.Complaints => true,
@@ -126,7 +126,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         if (@base.Size == 0)
             return new() { Trouble = day.QuorumError() };
         var needed = threshold.Threshold.Threshold.VotesNeeded(@base.Size);
-        var after = Counted(context.Typed);
+        var after = CourseAfterRound(context.Typed);
         return new()
         {
             Numbers =
@@ -143,11 +143,11 @@ internal sealed class ElectionBallotWork : IElectionWork
             [
                 new(
                     "names",
-                    RoundWords,
+                    RoundKindName,
                     [
                         .. CurrentRound.Names.Select(name => new OfferedRow(
                             name.Name,
-                            Note(name.Member, after, needed),
+                            DescribeCandidateResult(name.Member, after, needed),
                             name.Member
                         )),
                     ]
@@ -159,9 +159,9 @@ internal sealed class ElectionBallotWork : IElectionWork
         };
     }
 
-    private Text? Note(PersonId member, ElectionCourse? after, int needed)
+    private Text? DescribeCandidateResult(PersonId member, ElectionCourse? after, int needed)
     {
-        if (Counts(context.Typed)?.FirstOrDefault(candidate => candidate.Member == member) is not { } count)
+        if (ReadNameCounts(context.Typed)?.FirstOrDefault(candidate => candidate.Member == member) is not { } count)
             return null;
         if (after is null)
             return count.For < needed && !IsRunOffByMostVotes
@@ -181,7 +181,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private bool IsRunOffByMostVotes => CurrentRound.Kind == RoundKind.Tie && MostVotesWin;
 
-    private Text RoundWords => ElectionWords.Describe(CurrentRound.Kind);
+    private Text RoundKindName => ElectionWords.Describe(CurrentRound.Kind);
 
     public Settled? Settle(Errors errors)
     {
@@ -189,7 +189,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             return new(Election.NoMeeting, noQuorum)
             {
                 TookPlace = false,
-                Record = Settled.Recorded(before with { Changes = changes }),
+                Record = Settled.SerializeRecord(recordSoFar with { Changes = rollChanges }),
             };
         if (ElectionForm.Person(context.Typed, ElectionFields.SecondPerson) is { } second)
             CheckSecondTeller(second, errors);
@@ -198,13 +198,13 @@ internal sealed class ElectionBallotWork : IElectionWork
         if (!errors.IsEmpty)
             return null;
         var reason = Value.GetValue(context.Typed, ElectionFields.VoidReason).Print();
-        var voided = before.Course.Voided(Count([]), @base.Size, reason);
-        return Settled.Then(
+        var voided = recordSoFar.Course.WithVoidedRound(CreateRoundCount([]), @base.Size, reason);
+        return Settled.ContinueWithPart(
             Election.Ballot,
             new($"Hủy lần bầu {CurrentRound.Number}: {reason}", $"Round {CurrentRound.Number} is void: {reason}")
         ) with
         {
-            Record = Settled.Recorded(Record(voided, null)),
+            Record = Settled.SerializeRecord(BuildRecord(voided, null)),
         };
     }
 
@@ -224,7 +224,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private Settled? SettleCounts(Errors errors)
     {
-        if (Counts(context.Typed) is not { } counts)
+        if (ReadNameCounts(context.Typed) is not { } counts)
         {
             errors.Add(
                 ElectionFields.Counts,
@@ -232,20 +232,20 @@ internal sealed class ElectionBallotWork : IElectionWork
             );
             return null;
         }
-        foreach (var problem in CurrentRound.Check(Count(counts)))
+        foreach (var problem in CurrentRound.Check(CreateRoundCount(counts)))
             errors.Add(problem.Path, new(problem.Vi, problem.En));
         if (!errors.IsEmpty)
             return null;
 
-        var course = Counted(context.Typed)!;
+        var course = CourseAfterRound(context.Typed)!;
         if (course.Stage == ElectionStage.Asks)
             switch (Value.GetValue(context.Typed, ElectionFields.Next).Print())
             {
                 case ElectionFields.Again:
-                    course = course.Again(ElectionForm.Yes(context.Typed, ElectionFields.ReopenList));
+                    course = course.VoteAgain(ElectionForm.IsYes(context.Typed, ElectionFields.ReopenList));
                     break;
                 case ElectionFields.Stop:
-                    course = course.Stopped();
+                    course = course.Stop();
                     break;
                 default:
                     errors.Add(
@@ -263,40 +263,40 @@ internal sealed class ElectionBallotWork : IElectionWork
         {
             ElectionStage.Complete => new Settled(Election.Complete, words),
             ElectionStage.Incomplete => new Settled(Election.Incomplete, words),
-            ElectionStage.List => Settled.Then(Election.List, words),
-            ElectionStage.Ballot or ElectionStage.Asks => Settled.Then(Election.Ballot, words),
+            ElectionStage.List => Settled.ContinueWithPart(Election.List, words),
+            ElectionStage.Ballot or ElectionStage.Asks => Settled.ContinueWithPart(Election.Ballot, words),
         };
-        return settled with { Record = Settled.Recorded(Record(course, words)) };
+        return settled with { Record = Settled.SerializeRecord(BuildRecord(course, words)) };
     }
 
     /// <summary>Returns the election's course after the round as typed so far; null while counts are missing or do not add up.</summary>
-    private ElectionCourse? Counted(JsonElement data)
+    private ElectionCourse? CourseAfterRound(JsonElement data)
     {
-        if (IsVoid || day.QuorumError() is not null || Counts(data) is not { } votes)
+        if (IsVoid || day.QuorumError() is not null || ReadNameCounts(data) is not { } votes)
             return null;
-        var count = Count(votes);
+        var count = CreateRoundCount(votes);
         if (!CurrentRound.Check(count).IsEmpty)
             return null;
         var mostVotesWin = MostVotesWin;
         var maxRounds = step.Rounds is { } rule ? day.Rule(rule).Count : 0;
-        return before.Course.Counted(count, @base.Size, threshold.Threshold.Threshold, mostVotesWin, maxRounds);
+        return recordSoFar.Course.WithCountedRound(count, @base.Size, threshold.Threshold.Threshold, mostVotesWin, maxRounds);
     }
 
     private bool MostVotesWin => step.Tie is { } tie && day.Rule(tie).On;
 
-    private RoundCount Count(ImmutableArray<NameCount> names) =>
+    private RoundCount CreateRoundCount(ImmutableArray<NameCount> names) =>
         new(
             present,
-            Number(ElectionFields.Issued),
-            Number(ElectionFields.Collected),
-            Number(ElectionFields.Valid),
+            ReadCount(ElectionFields.Issued),
+            ReadCount(ElectionFields.Collected),
+            ReadCount(ElectionFields.Valid),
             names
         );
 
-    private int Number(string field) => ElectionForm.Count(context.Typed, field) ?? 0;
+    private int ReadCount(string field) => ElectionForm.Count(context.Typed, field) ?? 0;
 
     /// <summary>One row for each name, in the order of the form; null while one is missing.</summary>
-    private ImmutableArray<NameCount>? Counts(JsonElement data)
+    private ImmutableArray<NameCount>? ReadNameCounts(JsonElement data)
     {
         var counts = data.ItemsOf(ElectionFields.Counts)
             .Select(row =>
@@ -316,20 +316,20 @@ internal sealed class ElectionBallotWork : IElectionWork
             : null;
     }
 
-    private ElectionRecord Record(ElectionCourse course, Text? words)
+    private ElectionRecord BuildRecord(ElectionCourse course, Text? words)
     {
         var lastRound = course.Rounds[^1];
         return (
-            before with
+            recordSoFar with
             {
-                Elected = [.. course.Elected.Select(ElectedRow)],
+                Elected = [.. course.Elected.Select(ToElectedRow)],
                 Open = course.Open,
                 Rounds = course.Held,
                 Course = course,
-                Changes = changes,
+                Changes = rollChanges,
                 Words = words?.Vi,
                 Round = lastRound.Round.Number,
-                RoundKind = RoundWords.Vi,
+                RoundKind = RoundKindName.Vi,
                 Base = @base.Size,
                 Present = present,
                 ToElect = lastRound.Round.Seats,
@@ -366,8 +366,8 @@ internal sealed class ElectionBallotWork : IElectionWork
                                     lastRound.Round.Names.First(candidate => candidate.Member == name.Member).Name,
                                     name.For,
                                     name.Against,
-                                    Share(name.For),
-                                    Note(name.Member, course, needed: 0)?.Vi ?? ""
+                                    FormatPercent(name.For),
+                                    DescribeCandidateResult(name.Member, course, needed: 0)?.Vi ?? ""
                                 )
                         ),
                 ],
@@ -376,7 +376,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     }
 
     /// <summary>Returns an elected member with the details that the level above asks for.</summary>
-    private ElectedRow ElectedRow(ElectedMember member)
+    private ElectedRow ToElectedRow(ElectedMember member)
     {
         var record = context.Facts.Member(member.Member, day.On);
         return new(
@@ -399,5 +399,5 @@ internal sealed class ElectionBallotWork : IElectionWork
     }
 
     /// <summary>Returns the votes as a percentage of the base, rounded to two decimals for a paper.</summary>
-    private string Share(int votes) => Percent.Rounded(votes, @base.Size).Replace(' ', '\u00A0');
+    private string FormatPercent(int votes) => Percent.FormatRounded(votes, @base.Size).Replace(' ', '\u00A0');
 }

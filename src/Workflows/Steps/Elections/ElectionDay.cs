@@ -14,11 +14,11 @@ internal sealed class ElectionDay
 {
     private readonly StepContext context;
     private readonly MeetingRoll roll;
-    private readonly ImmutableHashSet<PersonId> came;
-    private readonly string threshold;
+    private readonly ImmutableHashSet<PersonId> everPresent;
+    private readonly string thresholdRuleId;
 
     /// <summary>The quorum rule; null: the meeting is valid with any attendance.</summary>
-    private readonly string? quorum;
+    private readonly string? quorumRuleId;
     private readonly Meeting? meeting;
 
     /// <summary>The members of a cell meet, not delegates or a committee.</summary>
@@ -31,7 +31,7 @@ internal sealed class ElectionDay
         var visit = context.Visit(step.Meeting);
         Organisation = context.Case.Organisation;
         meeting = context.Definition.Nodes.GetValueOrDefault(step.Meeting) as Meeting;
-        quorum = meeting?.Quorum;
+        quorumRuleId = meeting?.Quorum;
         var states = (visit is null ? Value.Empty : Value.GetValue(visit.Data, "roll"))
             .Items.OfType<ObjectValue>()
             .Select(row =>
@@ -80,9 +80,9 @@ internal sealed class ElectionDay
             else
                 present.Remove(change.Member);
         }
-        came = attended.ToImmutable();
+        everPresent = attended.ToImmutable();
         Here = present.ToImmutable();
-        threshold = step.Threshold;
+        thresholdRuleId = step.Threshold;
     }
 
     public DateOnly On { get; }
@@ -149,7 +149,7 @@ internal sealed class ElectionDay
 
     /// <summary>Returns the base of the vote. Whoever came at any time, even to an earlier session, does not count as absent from the whole meeting.</summary>
     public VoteBase Base(RuleValue threshold) =>
-        Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
+        Base(threshold, new Attendance(everPresent, roll.Attendance.Excused.Except(everPresent)));
 
     /// <summary>
     /// A committee's election uses the same base as its other votes. The base in the threshold rule is meant for a
@@ -159,46 +159,46 @@ internal sealed class ElectionDay
     {
         if (meeting is { IsOfCommittee: true })
             return context.Base(meeting.Body, attendance);
-        var by = threshold.Threshold.Base;
-        var who = by == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(context.Rule(by));
+        var baseRuleId = threshold.Threshold.Base;
+        var whoCounts = baseRuleId == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(context.Rule(baseRuleId));
         attendance = attendance with { IsOfDelegates = meeting?.IsOfDelegates(context) == true };
-        return VoteBase.ForCell(who, Members, On, attendance, context.Concerned);
+        return VoteBase.ForCell(whoCounts, Members, On, attendance, context.Concerned);
     }
 
     /// <summary>Returns the votes needed for each size of the base, from the quorum up to everybody.</summary>
-    public ImmutableArray<NeededRow> Shares(RuleValue threshold)
+    public ImmutableArray<NeededRow> ListVotesNeeded(RuleValue threshold)
     {
-        var all = new Attendance([.. Members.Select(member => member.Person)], []);
-        var most = Base(threshold, all).Size;
-        var summoned = quorum is null ? 0 : Base(Rule(quorum), all).Size;
+        var fullAttendance = new Attendance([.. Members.Select(member => member.Person)], []);
+        var largestBase = Base(threshold, fullAttendance).Size;
+        var summoned = quorumRuleId is null ? 0 : Base(Rule(quorumRuleId), fullAttendance).Size;
         return NeededRow.List(
             threshold.Threshold.Threshold,
-            summoned == 0 ? 1 : Rule(quorum!).Threshold.Threshold.VotesNeeded(summoned),
-            most
+            summoned == 0 ? 1 : Rule(quorumRuleId!).Threshold.Threshold.VotesNeeded(summoned),
+            largestBase
         );
     }
 
     /// <summary>Returns why a member of the meeting cannot count ballots now; null: the member is present.</summary>
     public Text? AbsenceError(PersonId person) =>
         !Here.Contains(person) && Members.FirstOrDefault(member => member.Person == person) is { } absentee
-            ? MeetingDuties.Absent(absentee.Name)
+            ? MeetingDuties.NotPresentError(absentee.Name)
             : null;
 
     /// <summary>Counts the members of the base who are present now.</summary>
-    public int Present(VoteBase @base) => @base.Counted.Count(member => Here.Contains(member.Member));
+    public int CountPresent(VoteBase @base) => @base.Counted.Count(member => Here.Contains(member.Member));
 
     /// <summary>Returns the message that too few are left to vote; null: enough are present.</summary>
     public Text? QuorumError()
     {
-        var rule = Rule(quorum ?? threshold);
+        var rule = Rule(quorumRuleId ?? thresholdRuleId);
         var summoned = Base(rule);
         if (summoned.Size == 0)
             return new(
                 "Không có ai được tính để bầu vào ngày này. Đề nghị kiểm tra lại danh sách điểm danh.",
                 "Nobody is eligible to vote on this date. Check the attendance."
             );
-        var present = Present(summoned);
-        var needed = quorum is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size);
+        var present = CountPresent(summoned);
+        var needed = quorumRuleId is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size);
         return present >= needed
             ? null
             : new(
@@ -247,7 +247,7 @@ internal static class ElectionForm
     public static int? Count(JsonElement data, string field) =>
         Value.GetValue(data, field).Number is { } number ? (int)number : null;
 
-    public static bool Yes(JsonElement data, string field) =>
+    public static bool IsYes(JsonElement data, string field) =>
         Value.GetValue(data, field) is var value && (value.YesNo ?? value.Print() == "true");
 
     /// <summary>Returns the people in a value: one person, several, or rows that each name one.</summary>

@@ -37,25 +37,25 @@ public static class ElectionFields
             Election.ListPart with
             {
                 EventDate = MeetingDate,
-                Fields = [Day(step), .. OfList],
+                Fields = [MeetingDateField(step), .. ListFields],
                 Act = new("Chốt danh sách", "Close the list"),
             },
             Election.BallotPart with
             {
                 EventDate = MeetingDate,
-                Fields = [Day(step), .. OfBallot],
+                Fields = [MeetingDateField(step), .. BallotFields],
                 Act = new("Ghi kết quả", "Record the result"),
             },
         ];
 
-    private static Field Day(Election step) =>
+    private static Field MeetingDateField(Election step) =>
         new(MeetingDate, FieldType.Date, new("Ngày bầu", "Election date"))
         {
             ReadOnly = true,
             Prefill = step.Meeting is "" ? null : new PathTerm($"{step.Meeting}.meetingDate"),
         };
 
-    private static readonly ImmutableArray<Field> OfList =
+    private static readonly ImmutableArray<Field> ListFields =
     [
         Field.RequiredCount(Seats, "Số người cần bầu", "Seats") with
         {
@@ -113,7 +113,7 @@ public static class ElectionFields
         },
     ];
 
-    private static readonly ImmutableArray<Field> OfBallot =
+    private static readonly ImmutableArray<Field> BallotFields =
     [
         new(RollChanges, FieldType.Repeat, new("Người đến sau, người về trước", "Late arrivals and early departures"))
         {

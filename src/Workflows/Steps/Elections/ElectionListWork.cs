@@ -11,7 +11,7 @@ internal sealed class ElectionListWork : IElectionWork
 {
     private readonly Election step;
     private readonly StepContext context;
-    private readonly ElectionRecord before;
+    private readonly ElectionRecord recordSoFar;
     private readonly ElectionDay day;
     private readonly VoteBase @base;
     private readonly Electorate electorate;
@@ -21,20 +21,20 @@ internal sealed class ElectionListWork : IElectionWork
     {
         this.step = step;
         this.context = context;
-        before = SoFar(step, context);
-        day = new(step, context, before.Changes);
+        recordSoFar = ReadRecordSoFar(step, context);
+        day = new(step, context, recordSoFar.Changes);
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
         var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.GetValue(step.Among));
         // the people in `among` need not be members of the meeting, and they are electable before anybody has nominated
         // them
-        var nominees = Proposed.AddRange(Floor(context.Typed).Select(nomination => nomination.Member)).AddRange(among);
+        var nominees = Proposed.AddRange(ReadFloorNominations(context.Typed).Select(nomination => nomination.Member)).AddRange(among);
         var electable = day.Electable(nominees);
         var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
         var alreadyElected = day
             .EarlierElections.Where(earlier => Excludes(earlier.Step, step))
             .SelectMany(earlier => earlier.Record.Elected);
-        electorate = new(day.OrganisationName, day.On, electable, day.Present(@base), @base.Size)
+        electorate = new(day.OrganisationName, day.On, electable, day.CountPresent(@base), @base.Size)
         {
             Committee = bindsCommittee ? day.Committee(step) : ImmutableHashSet<PersonId>.Empty,
             Among = among.IsEmpty ? null : among.ToImmutableHashSet(),
@@ -66,7 +66,7 @@ internal sealed class ElectionListWork : IElectionWork
         };
 
     /// <summary>Returns the record of the earlier parts. If an earlier meeting broke off, it returns what that meeting had elected.</summary>
-    public static ElectionRecord SoFar(Election step, StepContext context)
+    public static ElectionRecord ReadRecordSoFar(Election step, StepContext context)
     {
         if (ElectionRecord.Read(context.Finished.LastOrDefault()?.Record) is { } ofLastPart)
             return ofLastPart;
@@ -78,17 +78,17 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     /// <summary>Seats are asked only for the first list of a body. A post has one seat, and a new list is for the seats that are left.</summary>
-    private bool AsksSeats => step.Body is not null && before.Course.Rounds.IsEmpty;
+    private bool AsksSeats => step.Body is not null && recordSoFar.Course.Rounds.IsEmpty;
 
-    private bool IsReopened => !before.Course.Rounds.IsEmpty;
+    private bool IsReopened => !recordSoFar.Course.Rounds.IsEmpty;
 
     /// <summary>
     /// The election is limited to certain people, and each of them already has a post or may not stand. The seat stays
     /// vacant.
     /// </summary>
-    private bool IsNobodyLeft => electorate.Among?.All(person => electorate.Rejection(person) is not null) == true;
+    private bool IsNobodyLeft => electorate.Among?.All(person => electorate.RejectionOf(person) is not null) == true;
 
-    private Text NobodyLeft =>
+    private Text NobodyLeftMessage =>
         electorate.Among!.All(electorate.Posts.Contains)
             ? new(
                 $"Không còn ai để bầu làm {Office}: những người bầu được đều đã nhận chức danh khác. Chức danh này để khuyết.",
@@ -148,8 +148,8 @@ internal sealed class ElectionListWork : IElectionWork
                     _ => column,
                 }
             );
-        var standing = Proposed.Count(person => electorate.Rejection(person) is null);
-        return field with { Required = standing < Seats(context.Typed), Fields = [.. columns] };
+        var eligibleProposedCount = Proposed.Count(person => electorate.RejectionOf(person) is null);
+        return field with { Required = eligibleProposedCount < SeatsToFill(context.Typed), Fields = [.. columns] };
     }
 
     public JsonObject Prefill()
@@ -182,7 +182,7 @@ internal sealed class ElectionListWork : IElectionWork
         data[ElectionFields.ListFor] = electorate.Present;
         data[ElectionFields.ListAgainst] = 0;
         var prefilledSeats = (int?)data[ElectionFields.Seats]?.GetValue<decimal>();
-        var seats = AsksSeats ? Math.Max(prefilledSeats ?? 1, rules.SeatsMin ?? 1) : Seats(context.Typed);
+        var seats = AsksSeats ? Math.Max(prefilledSeats ?? 1, rules.SeatsMin ?? 1) : SeatsToFill(context.Typed);
         if (AsksSeats)
             data[ElectionFields.Seats] = seats;
         var formWithSeats = JsonSerializer.SerializeToElement(new JsonObject { [ElectionFields.Seats] = seats });
@@ -192,14 +192,14 @@ internal sealed class ElectionListWork : IElectionWork
             .Members.Where(member =>
                 names.All(name => name.Member != member.Person)
                 && day.Here.Contains(member.Person)
-                && Eligibility.IsFitOnRoll(Purpose.Election, member, day.On)
+                && Eligibility.IsEligibleByRoll(Purpose.Election, member, day.On)
             )
             .Select(member => member.Person)
             .ToArray();
         var outsiders = electorate.Among?.Except(day.Members.Select(member => member.Person)) ?? [];
         var added = available
             .Concat(outsiders.Where(person => names.All(name => name.Member != person)).OrderBy(person => person.Value))
-            .Where(person => electorate.Rejection(person) is null && !electorate.Committee.Contains(person))
+            .Where(person => electorate.RejectionOf(person) is null && !electorate.Committee.Contains(person))
             .OrderBy(HasWonAnother)
             .Take(Math.Max(0, namesNeeded - names.Length))
             .ToArray();
@@ -235,7 +235,7 @@ internal sealed class ElectionListWork : IElectionWork
         if (@base.Size == 0)
             return new() { Trouble = day.QuorumError() };
         if (IsNobodyLeft)
-            return new() { Result = NobodyLeft };
+            return new() { Result = NobodyLeftMessage };
         var list = ReadList(context.Typed);
         var candidates = list.Names.Select(candidate => new OfferedRow(
             candidate.Name,
@@ -255,7 +255,7 @@ internal sealed class ElectionListWork : IElectionWork
                 new("names", new("Danh sách bầu cử", "Candidates"), [.. candidates]),
                 new("away", new("Không vào danh sách", "Not on the list"), [.. rejected]),
             ],
-            Result = Words(list),
+            Result = DescribeList(list),
         };
     }
 
@@ -274,12 +274,12 @@ internal sealed class ElectionListWork : IElectionWork
     public Settled? Settle(Errors errors)
     {
         if (day.QuorumError() is { } noQuorum)
-            return new(Election.NoMeeting, noQuorum) { TookPlace = false, Record = Settled.Recorded(before) };
+            return new(Election.NoMeeting, noQuorum) { TookPlace = false, Record = Settled.SerializeRecord(recordSoFar) };
         if (IsNobodyLeft)
-            return new(Election.Incomplete, NobodyLeft)
+            return new(Election.Incomplete, NobodyLeftMessage)
             {
                 TookPlace = false,
-                Record = Settled.Recorded(before with { Office = Office, Words = NobodyLeft.Vi }),
+                Record = Settled.SerializeRecord(recordSoFar with { Office = Office, Words = NobodyLeftMessage.Vi }),
             };
         var list = ReadList(context.Typed);
         foreach (var problem in list.Problems)
@@ -289,8 +289,8 @@ internal sealed class ElectionListWork : IElectionWork
                 errors.Add($"{ElectionFields.Board}[{index}].member", absent);
         if (!errors.IsEmpty)
             return null;
-        var course = before.Course.Listed(list);
-        var record = before with
+        var course = recordSoFar.Course.WithList(list);
+        var record = recordSoFar with
         {
             Office = Office,
             Seats = course.Seats,
@@ -306,12 +306,12 @@ internal sealed class ElectionListWork : IElectionWork
             Support = rules.Support?.VotesNeeded(electorate.Present),
             Present = electorate.Present,
             Base = @base.Size,
-            Shares = day.Shares(day.Rule(step.Threshold)),
+            Shares = day.ListVotesNeeded(day.Rule(step.Threshold)),
             Course = course,
         };
-        return Settled.Then(Election.Ballot, Words(list)) with
+        return Settled.ContinueWithPart(Election.Ballot, DescribeList(list)) with
         {
-            Record = Settled.Recorded(record.WithNextBallot(course)),
+            Record = Settled.SerializeRecord(record.WithNextBallot(course)),
         };
     }
 
@@ -321,7 +321,7 @@ internal sealed class ElectionListWork : IElectionWork
             ? context.Facts.Organisations.Roles.NameOf(role).LowerFirst()
             : context.Facts.Organisations.Bodies.NameOf(step.Body!).LowerFirst();
 
-    private static Text Words(CandidateList list)
+    private static Text DescribeList(CandidateList list)
     {
         var (vi, en) = list.SurplusMost is { } most
             ? ($", số dư {list.Surplus}/{most}", $" ({list.Surplus} extra, up to {most} allowed)")
@@ -334,10 +334,10 @@ internal sealed class ElectionListWork : IElectionWork
         );
     }
 
-    private int Seats(JsonElement data)
+    private int SeatsToFill(JsonElement data)
     {
         if (IsReopened)
-            return before.Course.Open;
+            return recordSoFar.Course.Open;
         if (!AsksSeats)
             return 1;
         var typedSeats = ElectionForm.Count(data, ElectionFields.Seats);
@@ -347,12 +347,12 @@ internal sealed class ElectionListWork : IElectionWork
     private CandidateList ReadList(JsonElement data)
     {
         var withdrawals = MemberRows(data, ElectionFields.Withdrawn)
-            .Select(row => new Withdrawal(row.Member, ElectionForm.Yes(row.Json, "allowed")));
+            .Select(row => new Withdrawal(row.Member, ElectionForm.IsYes(row.Json, "allowed")));
         var tellers = MemberRows(data, ElectionFields.Board)
-            .Select(row => new Teller(row.Member, ElectionForm.Yes(row.Json, "head")));
-        var sheet = new ListSheet(Seats(data), Proposed)
+            .Select(row => new Teller(row.Member, ElectionForm.IsYes(row.Json, "head")));
+        var sheet = new ListSheet(SeatsToFill(data), Proposed)
         {
-            Floor = [.. Floor(data)],
+            Floor = [.. ReadFloorNominations(data)],
             Withdrawn = [.. withdrawals],
             Keep = ElectionForm.People(Value.GetValue(data, ElectionFields.Keep)),
             For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
@@ -364,10 +364,10 @@ internal sealed class ElectionListWork : IElectionWork
 
     private ImmutableArray<PersonId> Proposed =>
         IsReopened
-            ? [.. before.Course.NotElected.Select(candidate => candidate.Member)]
+            ? [.. recordSoFar.Course.NotElected.Select(candidate => candidate.Member)]
             : ElectionForm.People(step.Proposed is null ? Value.Empty : context.Values.GetValue(step.Proposed));
 
-    private static IEnumerable<FloorName> Floor(JsonElement data)
+    private static IEnumerable<FloorName> ReadFloorNominations(JsonElement data)
     {
         foreach (var (nominee, row) in MemberRows(data, ElectionFields.Floor))
         {
@@ -376,7 +376,7 @@ internal sealed class ElectionListWork : IElectionWork
             yield return new(
                 nominee,
                 nominator,
-                ElectionForm.Yes(row, "agreed"),
+                ElectionForm.IsYes(row, "agreed"),
                 ElectionForm.Count(row, "supporters")
             );
         }
@@ -396,7 +396,7 @@ internal sealed class ElectionListWork : IElectionWork
             return new("chưa trúng cử ở lần bầu trước", "not elected in the previous round");
         if (Proposed.Contains(person))
             return new("cấp ủy giới thiệu", "nominated by the committee");
-        var nomination = Floor(context.Typed).FirstOrDefault(entry => entry.Member == person);
+        var nomination = ReadFloorNominations(context.Typed).FirstOrDefault(entry => entry.Member == person);
         var support =
             nomination?.Supporters is { } supporters && rules.Support is not null
                 ? (

@@ -125,7 +125,7 @@ internal sealed record ElectionRecord
             : null;
 
     /// <summary>The paths that only papers use.</summary>
-    public static readonly ImmutableArray<RecordPath> OnPaper =
+    public static readonly ImmutableArray<RecordPath> PaperOnlyPaths =
     [
         new("held", RecordPath.Rows, new("Từng lần bầu", "All rounds"))
         {

@@ -32,19 +32,19 @@ internal static class CarriedRows
         foreach (var property in data.ValueKind == JsonValueKind.Object ? data.EnumerateObject() : [])
             form[property.Name] = property.Value;
         foreach (var list in lists)
-            form[list.Id] = Rows(list, Value.GetValue(data, list.Id), values, errors);
+            form[list.Id] = MergeRows(list, Value.GetValue(data, list.Id), values, errors);
         return JsonSerializer.SerializeToElement(form);
     }
 
-    private static JsonElement Rows(Field list, Value typed, IValues values, ImmutableArray<FieldError>.Builder? errors)
+    private static JsonElement MergeRows(Field list, Value typed, IValues values, ImmutableArray<FieldError>.Builder? errors)
     {
         var key = KeyOf(list)!;
-        var given = list.Prefill!.Evaluate(values).Items.Select(Condition.Row).ToArray();
-        var known = given.Select(KeyIn).ToHashSet();
-        var answers = new Dictionary<string, ObjectValue>();
-        foreach (var (index, row) in typed.Items.Select(Condition.Row).Index())
+        var caseRows = list.Prefill!.Evaluate(values).Items.Select(Condition.AsRow).ToArray();
+        var caseKeys = caseRows.Select(KeyIn).ToHashSet();
+        var typedByKey = new Dictionary<string, ObjectValue>();
+        foreach (var (index, row) in typed.Items.Select(Condition.AsRow).Index())
         {
-            if (!known.Contains(KeyIn(row)) || !answers.TryAdd(KeyIn(row), row))
+            if (!caseKeys.Contains(KeyIn(row)) || !typedByKey.TryAdd(KeyIn(row), row))
                 errors?.Add(
                     new(
                         list.Id,
@@ -56,13 +56,13 @@ internal static class CarriedRows
                 );
         }
         return JsonSerializer.SerializeToElement(
-            given.Select(row => Row(list, row, answers.GetValueOrDefault(KeyIn(row), row)))
+            caseRows.Select(row => MergeRow(list, row, typedByKey.GetValueOrDefault(KeyIn(row), row)))
         );
 
         string KeyIn(ObjectValue row) => RowKeys.Create(Value.GetValue(row.Json, key.Id).ToJson()?.ToString());
     }
 
-    private static Dictionary<string, JsonElement> Row(Field list, ObjectValue given, ObjectValue typed)
+    private static Dictionary<string, JsonElement> MergeRow(Field list, ObjectValue given, ObjectValue typed)
     {
         var row = new Dictionary<string, JsonElement>();
         foreach (var column in list.Fields)

@@ -7,8 +7,8 @@ internal static class DayNames
 {
     public static readonly Text SomeDay = new("ngày", "the date");
 
-    /// <param name="beside">the sibling fields of the field that is checked</param>
-    public static Text Describe(Term term, IValues values, ImmutableArray<Field> beside)
+    /// <param name="siblings">the sibling fields of the field that is checked</param>
+    public static Text Describe(Term term, IValues values, ImmutableArray<Field> siblings)
     {
         // a day that is calculated in several steps is named after the day from which the first step starts
         var isCalculated = false;
@@ -19,7 +19,7 @@ internal static class DayNames
             origin = FindSource(origin, values);
         }
 
-        if (origin is not PathTerm { Path: var path } || FindName(path, values, beside) is not { } name)
+        if (origin is not PathTerm { Path: var path } || FindName(path, values, siblings) is not { } name)
             return SomeDay;
         return isCalculated ? new($"mốc tính từ {name.Vi}", $"the date calculated from {name.En}") : name;
     }
@@ -38,11 +38,11 @@ internal static class DayNames
         bool HasSameDay(Term part) => part.Evaluate(values).Day == term.Evaluate(values).Day;
     }
 
-    private static Text? FindName(string path, IValues values, ImmutableArray<Field> beside)
+    private static Text? FindName(string path, IValues values, ImmutableArray<Field> siblings)
     {
         if (path == "today")
             return new("hôm nay", "today");
-        var sibling = beside.FirstOrDefault(field => field.Id == path);
+        var sibling = siblings.FirstOrDefault(field => field.Id == path);
         return sibling is null ? values.NameOf(path) : InSentence(sibling.Label);
     }
 

@@ -11,7 +11,7 @@ internal sealed class FieldChecks(
 )
 {
     /// <summary>The values that could not be read. They are not also reported as missing.</summary>
-    private readonly HashSet<string> unread = [.. errors.Select(error => error.Path)];
+    private readonly HashSet<string> unreadablePaths = [.. errors.Select(error => error.Path)];
 
     public DateOnly Today => today;
     public IFormDirectory Directory => directory;
@@ -41,12 +41,12 @@ internal sealed class FieldChecks(
             if (data[field.Id] is { } value)
                 kind.Check(value, new CheckedField(field, path, values, fields, this));
             else if (
-                !unread.Contains(path)
+                !unreadablePaths.Contains(path)
                 && (RequiresCompleteForm && field.Required || field.RequiredWhen?.Holds(values) == true)
             )
                 Refuse(
                     path,
-                    field is { Type: FieldType.Repeat, MinItems: > 1 } ? MissingRows(field) : kind.Missing(field.Label)
+                    field is { Type: FieldType.Repeat, MinItems: > 1 } ? MissingRows(field) : kind.MissingValueError(field.Label)
                 );
         }
     }

@@ -20,7 +20,7 @@ internal static class FieldConversion
     internal static decimal AsPrinted(decimal number) =>
         decimal.Round(number, PrintedDecimals, MidpointRounding.AwayFromZero);
 
-    public static JsonObject Group(
+    public static JsonObject ConvertGroup(
         ImmutableArray<Field> fields,
         JsonElement data,
         string prefix,
@@ -49,17 +49,17 @@ internal static class FieldConversion
 
     internal static bool IsNothing(JsonElement sent) =>
         sent.ValueKind is JsonValueKind.Null or JsonValueKind.Undefined
-        || sent.ValueKind == JsonValueKind.String && Raw(sent) is { } text && string.IsNullOrWhiteSpace(text);
+        || sent.ValueKind == JsonValueKind.String && GetStringOrNull(sent) is { } text && string.IsNullOrWhiteSpace(text);
 
     /// <summary>
     /// Returns the text trimmed, in NFC, with only line feeds as line breaks, and without control characters (databases
     /// refuse some of them). Null if it is not text, or is invalid Unicode.
     /// </summary>
-    internal static string? Clean(JsonElement sent, bool lines)
+    internal static string? Clean(JsonElement sent, bool keepLineBreaks)
     {
         var text = sent.ValueKind switch
         {
-            JsonValueKind.String => Raw(sent),
+            JsonValueKind.String => GetStringOrNull(sent),
             JsonValueKind.Number => sent.GetRawText(),
             _ => null,
         };
@@ -69,7 +69,7 @@ internal static class FieldConversion
         foreach (var letter in Spelling.WithLineFeeds(text).ReplaceLineEndings("\n"))
         {
             if (letter is '\n' or '\t')
-                cleaned.Append(lines ? letter : ' ');
+                cleaned.Append(keepLineBreaks ? letter : ' ');
             else if (!char.IsControl(letter))
                 cleaned.Append(letter);
         }
@@ -83,7 +83,7 @@ internal static class FieldConversion
         }
     }
 
-    internal static string? Raw(JsonElement sent)
+    internal static string? GetStringOrNull(JsonElement sent)
     {
         try
         {
@@ -100,7 +100,7 @@ internal static class FieldConversion
     {
         if (sent.ValueKind == JsonValueKind.Number)
             return sent.TryGetDecimal(out var exact) ? exact : null;
-        return sent.ValueKind == JsonValueKind.String && Raw(sent) is { } typed
+        return sent.ValueKind == JsonValueKind.String && GetStringOrNull(sent) is { } typed
             ? TypedNumber.Read(typed, Language.Vietnamese, isWhole)
             : null;
     }
@@ -128,7 +128,7 @@ internal readonly record struct SentValue(
     {
         var sent = Json.ValueKind == JsonValueKind.Array ? Json.EnumerateArray() : Enumerable.Repeat(Json, 1);
         var items = sent.Where(item => !FieldConversion.IsNothing(item))
-            .Select(item => FieldConversion.Clean(item, lines: false))
+            .Select(item => FieldConversion.Clean(item, keepLineBreaks: false))
             .ToList();
         if (items.Contains(null))
             return Refuse("cần một danh sách.", "must be a list.");

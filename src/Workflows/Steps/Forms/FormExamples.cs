@@ -5,18 +5,18 @@ namespace Procedures.Steps;
 /// <summary>Example values of fields, for demos and automated tests.</summary>
 internal static class FormExamples
 {
-    public static JsonNode? Invent(Field field, ExampleSources sources)
+    public static JsonNode? CreateExample(Field field, ExampleSources sources)
     {
         var kind = field.Type.Kind;
         if (field is { Type: FieldType.Repeat, Example: LiteralTerm { Value.Number: { } rows } })
             return Rows(field, sources, (int)rows);
         if (field.Example?.Evaluate(sources.Values) is { IsEmpty: false } given)
-            return kind.Fit(given, sources.Directory);
+            return kind.ToStoredValue(given, sources.Directory);
         if (field.Prefill?.Evaluate(sources.Values) is not { IsEmpty: false } prefill)
-            return kind.Invent(field, sources);
+            return kind.CreateExample(field, sources);
         return field.Type == FieldType.Repeat
             ? CompleteRows(field, prefill, sources)
-            : kind.Fit(prefill, sources.Directory);
+            : kind.ToStoredValue(prefill, sources.Directory);
     }
 
     /// <summary>Returns example rows with their required fields: as many as asked, or else the fewest allowed, but at least one.</summary>
@@ -69,7 +69,7 @@ internal static class FormExamples
             if (!field.Required && field.RequiredWhen?.Holds(inRow) != true && field.Example is null)
                 continue;
             if (
-                (Nth(field, index, inRow, sources.Directory) ?? Invent(field, sources with { Values = inRow })) is
+                (NthExample(field, index, inRow, sources.Directory) ?? CreateExample(field, sources with { Values = inRow })) is
                 { } example
             )
                 row[field.Id] = example;
@@ -77,17 +77,17 @@ internal static class FormExamples
         return row;
     }
 
-    private static bool Belongs(Value member, FieldOption cell, IValues values) =>
+    private static bool BelongsToCell(Value member, FieldOption cell, IValues values) =>
         values.MembersOf(Value.Of(cell.Id)).Any(other => other.GetValue("subject.person").IsSameAs(member));
 
     /// <summary>Returns the n-th member, cell or list item for the n-th row, so that two sponsors are two different people.</summary>
-    private static JsonValue? Nth(Field field, int index, IValues values, IFormDirectory directory)
+    private static JsonValue? NthExample(Field field, int index, IValues values, IFormDirectory directory)
     {
         if (index > 0 && field is { Type: FieldType.Text, Example: null, Prefill: null })
             return JsonValue.Create($"Mẫu {index + 1}");
         if (
             field.Example is not null
-            || field.Type is not (FieldType.Member or FieldType.Choice) && field.OptionsFrom != FormReader.Cells
+            || field.Type is not (FieldType.Member or FieldType.Choice) && field.OptionsFrom != FormReader.CellsSource
         )
             return null;
         if (field.Type == FieldType.Choice && field.OptionsFrom is null)
@@ -96,8 +96,8 @@ internal static class FormExamples
             ? directory.Options("members")
             : FormReader.Options(field, values, directory);
         // a row that sends a member to a cell must not name the member's own cell
-        if (field.OptionsFrom == FormReader.Cells && values.GetValue(MembersTerm.Member) is { IsEmpty: false } member)
-            options = [.. options.Where(cell => !Belongs(member, cell, values)).Take(index + 1)];
+        if (field.OptionsFrom == FormReader.CellsSource && values.GetValue(MembersTerm.MemberColumn) is { IsEmpty: false } member)
+            options = [.. options.Where(cell => !BelongsToCell(member, cell, values)).Take(index + 1)];
         if (index >= options.Length)
             return null;
         return field.Type == FieldType.Choice

@@ -19,10 +19,10 @@ public static class FormLimits
         IReadOnlyDictionary<string, string>? passages
     )
     {
-        var ofFields = ImmutableArray.CreateBuilder<FieldError>();
-        CheckGroup(step.Fields, data ?? CaseJson.Empty, "", ofFields);
+        var fieldErrors = ImmutableArray.CreateBuilder<FieldError>();
+        CheckGroup(step.Fields, data ?? CaseJson.Empty, "", fieldErrors);
         var errors = new Errors(Remarks.TooLong(comment, "comment")?.Errors.AsEnumerable() ?? []);
-        foreach (var error in ofFields)
+        foreach (var error in fieldErrors)
             errors.Add(error.Path, error.Sentence);
         TypedPassages.Read(passages?.ToImmutableSortedDictionary(StringComparer.Ordinal), errors);
         if (errors.IsEmpty)
@@ -41,7 +41,7 @@ public static class FormLimits
         const int MaxLength = FieldConversion.LongTextLength;
         if (text.Length <= MaxLength)
             return text;
-        var clean = FieldConversion.Clean(JsonSerializer.SerializeToElement(text), lines: true) ?? text;
+        var clean = FieldConversion.Clean(JsonSerializer.SerializeToElement(text), keepLineBreaks: true) ?? text;
         if (clean.Length <= MaxLength)
             return clean;
         var end = char.IsHighSurrogate(clean[MaxLength - 1]) ? MaxLength + 1 : MaxLength;
@@ -82,7 +82,7 @@ public static class FormLimits
                 FieldConversion.Convert(field, sent, path, errors);
                 break;
             case JsonValueKind.String:
-                if (Remarks.TooLong(Shorten(FieldConversion.Raw(sent) ?? "")) is { } tooLong)
+                if (Remarks.TooLong(Shorten(FieldConversion.GetStringOrNull(sent) ?? "")) is { } tooLong)
                     errors.Add(new(path, tooLong.Sentence));
                 break;
             case JsonValueKind.Array:

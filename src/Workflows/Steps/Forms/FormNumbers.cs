@@ -14,7 +14,7 @@ public static class FormNumbers
     /// <summary>
     /// Numbers from this value up get thousands separators, which make them easier to check. A year gets none.
     /// </summary>
-    private const int LeastGrouped = 10_000;
+    private const int MinGroupedNumber = 10_000;
 
     /// <summary>Returns what to send for a typed text. The text stays as it is, unless the form would read it differently.</summary>
     public static JsonNode ToSend(string typed, Language language, bool isWhole)
@@ -31,14 +31,14 @@ public static class FormNumbers
     public static string ToInput(JsonElement value, Language language)
     {
         if (value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var number))
-            return number.ToString(Math.Abs(number) < LeastGrouped ? "0.##" : "#,0.##", language.NumberFormat());
+            return number.ToString(Math.Abs(number) < MinGroupedNumber ? "0.##" : "#,0.##", language.NumberFormat());
         return IsUnclear(value) ? value.GetString()![..^1] : value.ToString();
     }
 
     /// <summary>Says why a value that was sent is not a number.</summary>
     internal static Text WhyRefused(JsonElement sent, bool isWhole)
     {
-        var typed = sent.ValueKind == JsonValueKind.String ? FieldConversion.Raw(sent) : null;
+        var typed = sent.ValueKind == JsonValueKind.String ? FieldConversion.GetStringOrNull(sent) : null;
         var problem = IsUnclear(sent)
             ? NumberProblem.Unclear
             : TypedNumber.ProblemOf(typed ?? "", Language.Vietnamese, isWhole);
@@ -47,7 +47,7 @@ public static class FormNumbers
 
     private static bool IsUnclear(JsonElement sent) =>
         sent.ValueKind == JsonValueKind.String
-        && FieldConversion.Raw(sent) is [.. var typed, UnclearMark]
+        && FieldConversion.GetStringOrNull(sent) is [.. var typed, UnclearMark]
         && TypedNumber.Read(typed, Language.Vietnamese) is not null
         && TypedNumber.Read(typed, Language.English) is null;
 }

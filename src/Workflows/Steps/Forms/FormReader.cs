@@ -37,16 +37,16 @@ public static class FormReader
 
         data = CarriedRows.Restore(step.Fields, data, values, errors);
         // Convert all values first and check the conditions afterwards, because a field may depend on a field below it.
-        form.Data = FieldConversion.Group(step.Fields, data, "", errors);
+        form.Data = FieldConversion.ConvertGroup(step.Fields, data, "", errors);
         var check = new FieldChecks(today, directory, RequiresCompleteForm(outcome), errors);
         check.CheckGroup(step.Fields, form.Data, form, "");
         return new FormResult(JsonSerializer.SerializeToElement(form.Data), errors.ToImmutable());
     }
 
     /// <summary>Returns the values that fit the types of their fields, normalised. Nothing else is checked.</summary>
-    public static JsonElement Readable(HumanStep step, JsonElement data) =>
+    public static JsonElement ReadWithoutChecks(HumanStep step, JsonElement data) =>
         JsonSerializer.SerializeToElement(
-            FieldConversion.Group(step.Fields, data, "", ImmutableArray.CreateBuilder<FieldError>())
+            FieldConversion.ConvertGroup(step.Fields, data, "", ImmutableArray.CreateBuilder<FieldError>())
         );
 
     /// <summary>Whether an outcome needs all required fields to be filled in.</summary>
@@ -60,22 +60,22 @@ public static class FormReader
             return field.Options;
         if (
             !from.Contains('.', StringComparison.Ordinal)
-            || from == Alike
+            || from == AlikeCasesSource
             || RuleChoices.RuleOf(from) is not null
-            || from.StartsWith(Records, StringComparison.Ordinal)
+            || from.StartsWith(RecordsPrefix, StringComparison.Ordinal)
         )
             return directory.Options(from);
         return [.. values.GetValue(from).Items.Select((item, i) => RowOption(item, i))];
     }
 
     /// <summary>The prefix of a kind of record. The options are the subject's records of that kind in the register.</summary>
-    internal const string Records = "records.";
+    internal const string RecordsPrefix = "records.";
 
     /// <summary>The cells of the case's organisation and below.</summary>
-    internal const string Cells = "cells";
+    internal const string CellsSource = "cells";
 
     /// <summary>Other cases that wait at the step, by their numbers.</summary>
-    internal const string Alike = "case.alike";
+    internal const string AlikeCasesSource = "case.alike";
 
     private static FieldOption RowOption(Value item, int i)
     {
@@ -110,7 +110,7 @@ public static class FormReader
         foreach (var field in step.Fields)
             if (
                 (field.ShownWhen is not { } shown || shown.Holds(form) || shown.Holds(chosen))
-                && FormExamples.Invent(field, new(form, today, directory)) is { } example
+                && FormExamples.CreateExample(field, new(form, today, directory)) is { } example
             )
                 form.Data[field.Id] = example;
         FormExamples.MatchTotals(step.Fields, form);

@@ -11,25 +11,25 @@ internal static class OutcomeFields
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
-        var own = List(context);
-        return FormFields.Build(context.Typed.EnumerateObject().Where(typed => own.Contains(typed.Name)));
+        var outcomeFieldIds = List(context);
+        return FormFields.Build(context.Typed.EnumerateObject().Where(typed => outcomeFieldIds.Contains(typed.Name)));
     }
 
     /// <summary>Returns the fields that are asked because of the chosen outcome, directly or through each other.</summary>
     public static IReadOnlySet<string> List(StepContext context)
     {
         var values = context.Values;
-        HashSet<string> own = ["outcome", FormObstacles.LateReason.Id];
-        while (context.Step.Fields.FirstOrDefault(field => !own.Contains(field.Id) && IsOwn(field)) is { } found)
-            own.Add(found.Id);
-        return own;
+        HashSet<string> outcomeFieldIds = ["outcome", FormObstacles.LateReason.Id];
+        while (context.Step.Fields.FirstOrDefault(field => !outcomeFieldIds.Contains(field.Id) && BelongsToOutcome(field)) is { } found)
+            outcomeFieldIds.Add(found.Id);
+        return outcomeFieldIds;
 
-        bool IsOwn(Field field) => IsAskedBy(field.ShownWhen) || IsAskedBy(field.RequiredWhen);
+        bool BelongsToOutcome(Field field) => IsAskedBy(field.ShownWhen) || IsAskedBy(field.RequiredWhen);
 
         bool IsAskedBy(Condition? condition) =>
-            condition is not null && condition.References.Any(ReadsOwn) && condition.Holds(values);
+            condition is not null && condition.References.Any(ReadsOutcomeField) && condition.Holds(values);
 
-        bool ReadsOwn(Reference path) =>
-            !path.IsRule && own.Contains(path.Name.Replace($"{context.Step.Id}.", "", StringComparison.Ordinal));
+        bool ReadsOutcomeField(Reference path) =>
+            !path.IsRule && outcomeFieldIds.Contains(path.Name.Replace($"{context.Step.Id}.", "", StringComparison.Ordinal));
     }
 }

@@ -16,7 +16,7 @@ public sealed record SharedSheet(string Sheet)
     public ImmutableArray<string> Header { get; init; } = [];
 
     /// <summary>The fields of <see cref="Header"/>, and those that a vote may ask beside the number present and the second person.</summary>
-    public ImmutableArray<string> CommonFields => [.. Header, .. Header.Select(AskedBeside).OfType<string>()];
+    public ImmutableArray<string> CommonFields => [.. Header, .. Header.Select(CompanionFieldOf).OfType<string>()];
 
     /// <summary>Fields that each row shows beside its name. All other fields open below the row.</summary>
     public ImmutableArray<string> Columns { get; init; } = [];
@@ -39,7 +39,7 @@ public sealed record SharedSheet(string Sheet)
     /// <summary>Marks for the rows that should be reviewed before all the others are completed at once.</summary>
     public ImmutableArray<RowMark> Marks { get; init; } = [];
 
-    private static string? AskedBeside(string field) =>
+    private static string? CompanionFieldOf(string field) =>
         field switch
         {
             VoteSheetFields.Present => VoteSheetFields.AlsoPresent,
@@ -58,7 +58,7 @@ public sealed record SharedSheet(string Sheet)
                 Group = source["group"].Term,
                 Order = source["order"].Term,
                 List = source["list"].Flag,
-                Name = source["name"].Words(),
+                Name = source["name"].ReadLocalizedText(),
                 Same = [.. source["same"].Items.Where(item => item.IsObject).Select(SameForAll.Read)],
                 Marks = [.. source["marks"].Items.Where(item => item.IsObject).Select(RowMark.Read).OfType<RowMark>()],
             };
@@ -71,7 +71,7 @@ public sealed record RowMark(string Id, Text Label, Condition When)
     {
         var id = source["id"].RequiredText("id");
         if (source["when"].IsNothing)
-            source["when"].Error("Thiếu điều kiện.", "The condition is missing.");
+            source["when"].ReportError("Thiếu điều kiện.", "The condition is missing.");
         return source["when"].Condition is { } when ? new(id, source.Label(id), when) : null;
     }
 }
@@ -84,7 +84,7 @@ public sealed record SameForAll(Text Label, ImmutableSortedDictionary<string, Te
     {
         var set = source["set"];
         if (!set.IsObject)
-            set.Error("Thiếu các trường được điền.", "Choose the fields to fill in.");
+            set.ReportError("Thiếu các trường được điền.", "Choose the fields to fill in.");
         IEnumerable<string> fields = set.IsObject ? set.Json.EnumerateObject().Select(field => field.Name) : [];
         return new(
             source.Label("…"),

@@ -25,7 +25,7 @@ public static partial class TypedDay
     /// <summary>Returns the day, or null for invalid text: 31/2/2026, 10/3/1896, "hôm qua".</summary>
     public static DateOnly? Read(string? text) =>
         DateOnly.TryParseExact(
-            Spelling.Figures(text),
+            Spelling.NormalizeDigits(text),
             Formats,
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -37,9 +37,9 @@ public static partial class TypedDay
     /// <summary>
     /// Explains why a text is not a day: the date does not exist, the year is implausible or too short, or the format is wrong.
     /// </summary>
-    public static Text Wrong(string? text)
+    public static Text ExplainError(string? text)
     {
-        var match = Parts().Match(Spelling.Figures(text));
+        var match = Parts().Match(Spelling.NormalizeDigits(text));
         int Part(string name) =>
             int.Parse(match.Groups[name].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
         if (!match.Success || Part("d") is < 1 or > 31 || Part("m") is < 1 or > 12)

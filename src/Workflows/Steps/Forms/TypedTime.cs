@@ -12,7 +12,7 @@ public static partial class TypedTime
     public static TimeOnly? Read(string? text)
     {
         if (
-            Spelling.Figures(text) is not { } typedText
+            Spelling.NormalizeDigits(text) is not { } typedText
             || TimePattern().Match(typedText) is not { Success: true } match
         )
             return null;

@@ -20,7 +20,7 @@ internal sealed class GradedBallot
     private readonly Func<string, Power?> powerOf;
 
     /// <summary>The key, in the record of a meeting that did not take place, that holds the result of the previous ballot.</summary>
-    internal const string Before = "before";
+    internal const string PreviousBallotKey = "before";
 
     public GradedBallot(GradedVote step, StepContext context)
     {
@@ -46,7 +46,7 @@ internal sealed class GradedBallot
     private int TypedCount(string field) => Value.GetValue(context.Typed, field).Whole ?? 0;
 
     private int Present => TypedCount(VoteSheetFields.Present);
-    private string Name => context.Case.Subject.Name;
+    private string SubjectName => context.Case.Subject.Name;
 
     /// <summary>The number from which the share is calculated: the size of the base, or the number present.</summary>
     private int BaseSize => threshold.Threshold.Base == WhoCounts.Present ? Present : @base.Size;
@@ -57,7 +57,7 @@ internal sealed class GradedBallot
 
     /// <summary>The grades that voters may choose: those on the ballot that are not barred.</summary>
     public ImmutableArray<BallotGrade> OpenGrades =>
-        [.. ListedGrades.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
+        [.. ListedGrades.Where(grade => !barred.ContainsKey(grade.Id)).Select(ToBallotGrade)];
 
     /// <summary>The grades that the competence table gives to this body, including barred ones.</summary>
     private IEnumerable<Grade> ListedGrades => grades.Grades.Where(grade => powerOf(grade.Id) is not null);
@@ -65,7 +65,7 @@ internal sealed class GradedBallot
     /// <summary>A row with zero votes for each open grade.</summary>
     public JsonArray NoVotes => GradedFields.Rows(OpenGrades.Select(option => KeyValuePair.Create(option.Grade.Id, 0)));
 
-    private BallotGrade OnBallot(Grade grade) =>
+    private BallotGrade ToBallotGrade(Grade grade) =>
         powerOf(grade.Id) == Power.Decide
             ? new(grade, Needed, Decides: true)
             : new(grade, grade.ToPropose is { } rule ? NeededBy(context.Rule(rule)) : Needed, Decides: false);
@@ -96,7 +96,7 @@ internal sealed class GradedBallot
             Ballot = new(
                 [
                     .. ListedGrades
-                        .Select(OnBallot)
+                        .Select(ToBallotGrade)
                         .Select(option => new OfferedGrade(
                             option.Grade.Id,
                             option.Grade.Name,
@@ -193,7 +193,7 @@ internal sealed class GradedBallot
             return new(GradedVote.NoMeeting, noQuorum)
             {
                 TookPlace = false,
-                Record = Record(result: null, how: null, sum: 0, noQuorum, context.LastVoted),
+                Record = BuildRecord(result: null, how: null, sum: 0, noQuorum, context.LastVoted),
             };
 
         if (step.Asked is { } question && CountQuestion(question) is var motion)
@@ -208,7 +208,7 @@ internal sealed class GradedBallot
                 );
                 return new(GradedVote.None, rejection)
                 {
-                    Record = Record(result: null, how: null, motion.For, rejection),
+                    Record = BuildRecord(result: null, how: null, motion.For, rejection),
                 };
             }
         }
@@ -231,8 +231,8 @@ internal sealed class GradedBallot
             errors.Add(
                 GradedFields.Votes,
                 new(
-                    $"{Name}: cộng các mức được {sum}, phải bằng {valid} phiếu hợp lệ; đồng chí đếm lại.",
-                    $"{Name}: the votes add up to {sum}, but the number of valid ballots is "
+                    $"{SubjectName}: cộng các mức được {sum}, phải bằng {valid} phiếu hợp lệ; đồng chí đếm lại.",
+                    $"{SubjectName}: the votes add up to {sum}, but the number of valid ballots is "
                         + $"{valid}. Count them again."
                 )
             );
@@ -266,7 +266,7 @@ internal sealed class GradedBallot
                 )
             );
         var result = votes >= option.Needed ? option : null;
-        var verdict = result is null ? new Text("không đạt", "not passed") : Called(option.Grade);
+        var verdict = result is null ? new Text("không đạt", "not passed") : DescribeGrade(option.Grade);
         return SettleWith(
             result,
             result is null ? null : GradedVote.ByList,
@@ -296,31 +296,31 @@ internal sealed class GradedBallot
             );
         }
         if (result is null)
-            return new(GradedVote.NoneReached, words) { Record = Record(null, how, sum, words) };
+            return new(GradedVote.NoneReached, words) { Record = BuildRecord(null, how, sum, words) };
         if (OutcomeOf(result) is { } outcome)
-            return new(outcome, words) { Record = Record(result, how, sum, words) };
+            return new(outcome, words) { Record = BuildRecord(result, how, sum, words) };
         return Refuse(
             errors,
             Value.GetValue(context.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
-            OnlyProposes(result.Grade)
+            MayOnlyProposeError(result.Grade)
         );
     }
 
-    public Text OnlyProposes(Grade grade) =>
+    public Text MayOnlyProposeError(Grade grade) =>
         new(
-            $"{Body.Vi} chỉ được đề nghị, không được quyết định {grade.Vi} trong hồ sơ này.",
-            $"{Body.En} may only propose {grade.En} in this case, not decide it."
+            $"{BodyName.Vi} chỉ được đề nghị, không được quyết định {grade.Vi} trong hồ sơ này.",
+            $"{BodyName.En} may only propose {grade.En} in this case, not decide it."
         );
 
-    private Text Body => context.Facts.Organisations.Bodies.LabelOf(context.Seat(step.Body).Body);
+    private Text BodyName => context.Facts.Organisations.Bodies.LabelOf(context.Seat(step.Body).Body);
 
     /// <summary>Why nobody can mark a grade; null: it may be marked.</summary>
     private Text? GradeError(string grade) =>
-        barred.GetValueOrDefault(grade) is { } reason ? GradedWords.NotOpen(Name, NameOf(grade), reason)
+        barred.GetValueOrDefault(grade) is { } reason ? GradedWords.DescribeBarredGrade(SubjectName, NameOf(grade), reason)
         : powerOf(grade) is null
             ? new(
-                $"Phiếu của {Body.Vi.ToLowerInvariant()} không có {NameOf(grade).Vi}.",
-                $"{NameOf(grade).En} is not on the ballot of the {Body.En.ToLowerInvariant()}."
+                $"Phiếu của {BodyName.Vi.ToLowerInvariant()} không có {NameOf(grade).Vi}.",
+                $"{NameOf(grade).En} is not on the ballot of the {BodyName.En.ToLowerInvariant()}."
             )
         : null;
 
@@ -386,7 +386,7 @@ internal sealed class GradedBallot
             : threshold;
 
     /// <param name="before">the earlier ballot that stays valid when this one did not take place</param>
-    private JsonElement Record(BallotGrade? result, string? how, int sum, Text words, LastBallot? before = null)
+    private JsonElement BuildRecord(BallotGrade? result, string? how, int sum, Text words, LastBallot? before = null)
     {
         var appliedRule = ThresholdOf(result, how);
         var votes = GradedFields.VotesIn(context.Typed).ToLookup(vote => vote.Grade, vote => vote.Count);
@@ -412,13 +412,13 @@ internal sealed class GradedBallot
                 .. sums.Select(running => new JsonObject { ["name"] = running.Grade.Vi, ["sum"] = running.Sum }),
             ]);
         if (before is not null)
-            record[Before] = JsonSerializer.SerializeToNode(before, CaseJson.Options);
+            record[PreviousBallotKey] = JsonSerializer.SerializeToNode(before, CaseJson.Options);
         if (result?.Grade is { } grade)
             (record["grade"], record["gradeName"], record["how"]) = (grade.Id, grade.Vi, how);
         if (!@base.Excluded.IsEmpty)
             record["notCounted"] = new JsonArray([
                 .. ExclusionReasons
-                    .OnMinutes([
+                    .ListForMinutes([
                         .. @base.Excluded.Select(excluded => (excluded.Member, excluded.Name, excluded.Reason)),
                     ])
                     .Select(entry => new JsonObject
@@ -428,12 +428,12 @@ internal sealed class GradedBallot
                         ["reason"] = entry.Reason,
                     }),
             ]);
-        return Settled.Recorded(record);
+        return Settled.SerializeRecord(record);
     }
 
     private Text NameOf(string grade) => grades.Find(grade)?.Name ?? new(grade);
 
-    private Text Called(Grade grade) =>
+    private Text DescribeGrade(Grade grade) =>
         grades.Called is { } called ? new($"{called.Vi} {grade.Vi}", $"{called.En} {grade.En}") : grade.Name;
 
     private static Settled? Refuse(Errors errors, string path, Text sentence)

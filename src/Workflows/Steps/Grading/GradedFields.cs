@@ -60,10 +60,10 @@ public static class GradedFields
                             ShownWhen = IsListed,
                         },
                     ],
-            Ballot(step, Field.Count(Issued, "Số phiếu phát ra", "Ballots issued")),
-            Ballot(step, Field.Count(Collected, "Số phiếu thu về", "Ballots collected")),
-            Ballot(step, Field.Count(Valid, "Số phiếu hợp lệ", "Valid ballots")),
-            Ballot(
+            AsBallotField(step, Field.Count(Issued, "Số phiếu phát ra", "Ballots issued")),
+            AsBallotField(step, Field.Count(Collected, "Số phiếu thu về", "Ballots collected")),
+            AsBallotField(step, Field.Count(Valid, "Số phiếu hợp lệ", "Valid ballots")),
+            AsBallotField(
                 step,
                 new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes for each option"))
                 {
@@ -104,7 +104,7 @@ public static class GradedFields
     private const string WholeRoll = "meeting-members";
 
     /// <summary>Makes a ballot field required, but hides it while the row is voted on as part of a list.</summary>
-    private static Field Ballot(GradedVote step, Field field) =>
+    private static Field AsBallotField(GradedVote step, Field field) =>
         field with
         {
             Required = true,

@@ -50,7 +50,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>One count may apply to many cases.</summary>
     public bool IsList { get; init; }
 
-    internal override ImmutableArray<Field> OwnFields => GradedFields.Build(this);
+    internal override ImmutableArray<Field> KindFields => GradedFields.Build(this);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override bool NeedsFacts => true;
@@ -67,7 +67,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         // no ballot was held, so the previous ballot stays valid
         if (visit.Outcome == NoMeeting)
-            return record.TryGetProperty(GradedBallot.Before, out var before)
+            return record.TryGetProperty(GradedBallot.PreviousBallotKey, out var before)
                 ? before.Deserialize<LastBallot>(CaseJson.Options)
                 : null;
         return visit.Seat is not { } seat
@@ -84,7 +84,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         outcome == Decided
         && StepContext.Try(() => new GradedBallot(this, context with { Typed = Fill(context) }), out _) is { } ballot
         && ballot.Count()?.Result is { Decides: false } found
-            ? Refusal.ForField("outcome", "not-competent", ballot.OnlyProposes(found.Grade))
+            ? Refusal.ForField("outcome", "not-competent", ballot.MayOnlyProposeError(found.Grade))
             : null;
 
     internal override bool ListsEverybody => Together is not null;
@@ -93,12 +93,12 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override Votes.VoteBase BaseOfOwnBallot(StepContext context, Votes.Attendance attendance)
     {
-        var counted = context.Threshold(Threshold, Body).Threshold.Base;
+        var baseRuleId = context.Threshold(Threshold, Body).Threshold.Base;
         return context.Base(
             Body,
             attendance,
-            counted == Votes.WhoCounts.Present ? context.Rule(Quorum).Threshold.Base : counted,
-            everybody: false
+            baseRuleId == Votes.WhoCounts.Present ? context.Rule(Quorum).Threshold.Base : baseRuleId,
+            listsEverybody: false
         );
     }
 
@@ -174,19 +174,19 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths =>
         [.. ResultPaths, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes for one grade"))];
 
-    private GradedBallot? TryBallot(StepContext context) =>
+    private GradedBallot? TryCreateBallot(StepContext context) =>
         StepContext.Try(() => new GradedBallot(this, context), out _);
 
     /// <summary>The tellers and their counts are not required when no ballot was held.</summary>
     internal override ImmutableArray<Field> CurrentFields(StepContext context)
     {
-        var ballot = TryBallot(context);
-        var fields = VoteSheetFields.AskedOf(ballot?.Base, context.Step.Fields);
+        var ballot = TryCreateBallot(context);
+        var fields = VoteSheetFields.FieldsForBase(ballot?.Base, context.Step.Fields);
         return ballot is { IsHeld: false }
-            ? [.. fields.Select(field => IsOfTellers(field) ? field with { Required = false } : field)]
+            ? [.. fields.Select(field => IsTellerField(field) ? field with { Required = false } : field)]
             : fields;
 
-        static bool IsOfTellers(Field field) =>
+        static bool IsTellerField(Field field) =>
             field.Id
                 is GradedFields.Tellers
                     or VoteSheetFields.Issued
@@ -201,7 +201,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     private JsonArray RowsOf(JsonObject byGrade, StepContext context)
     {
         var counted = byGrade.Select(vote => vote.Key).Where(grade => !VotesFor(grade).IsEmpty).ToArray();
-        var ballot = IsList || counted is [] ? null : TryBallot(context);
+        var ballot = IsList || counted is [] ? null : TryCreateBallot(context);
         var onPaper = ballot?.OpenGrades.Select(open => open.Grade.Id).ToArray() ?? [];
         var fitsPaper = counted.All(grade => onPaper.Contains(grade) && VotesFor(grade).Whole >= 0);
         return new JsonArray([.. (fitsPaper ? onPaper : counted).Select(RowOf)]);
@@ -218,7 +218,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override JsonObject Prefill(StepContext context)
     {
-        if (TryBallot(context) is not { } ballot)
+        if (TryCreateBallot(context) is not { } ballot)
             return [];
         var prefill = new JsonObject { [GradedFields.Votes] = ballot.NoVotes };
         if (
@@ -249,14 +249,14 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         var typed = JsonObject.Create(context.Typed)!;
         if (Asked is not null)
             VoteSheetFields.FillImpliedAbstentions(typed);
-        var ballot = TryBallot(context);
+        var ballot = TryCreateBallot(context);
         if (ballot is not { IsHeld: false })
             VoteSheetFields.FillImpliedBallots(typed);
         if (typed[GradedFields.Votes] is JsonObject byGrade)
             typed[GradedFields.Votes] = RowsOf(byGrade, context);
         if (Value.GetValue(context.Typed, GradedFields.Votes).IsEmpty)
             typed[GradedFields.Votes] = ballot?.NoVotes;
-        Recusal.Replace(typed, context);
+        Recusal.ReplacePersonConcerned(typed, context);
         return JsonSerializer.SerializeToElement(typed);
     }
 
@@ -429,7 +429,7 @@ internal static class GradedVoteKind
     private static GradedVote Read(Source activity, string id, Text label)
     {
         var question = activity["question"].Input;
-        var step = StepReader.Human(
+        var step = StepReader.ReadHumanStep(
             activity,
             new GradedVote(id, label)
             {

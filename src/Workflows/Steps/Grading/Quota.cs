@@ -43,14 +43,14 @@ public sealed record Quota(string Rule, string Grade, Term Group)
                 Votes = source["votes"].Text,
             };
 
-    internal IEnumerable<Use> Uses(ImmutableArray<Field> beside) =>
+    internal IEnumerable<Use> Uses(ImmutableArray<Field> stepFields) =>
         [
             .. Use.Rule<CapRule>("quota.rule", Rule),
             .. Use.Rule<ListRule>("quota.groups", Groups),
-            .. Use.Term("quota.group", Group, beside),
+            .. Use.Term("quota.group", Group, stepFields),
             .. Use.Place("quota.within", Within),
-            .. Use.Condition("quota.refuses", Refuses, beside),
-            .. Points is null ? [] : Use.Term("quota.points", new PathTerm(Points), beside),
+            .. Use.Condition("quota.refuses", Refuses, stepFields),
+            .. Points is null ? [] : Use.Term("quota.points", new PathTerm(Points), stepFields),
             .. Use.Step("quota.votes", Votes),
         ];
 

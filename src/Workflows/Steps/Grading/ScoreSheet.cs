@@ -21,29 +21,29 @@ public sealed record ScoreLine(
 /// One column of points under the rules of a given day. It lists the lines to score, and calculates the sum and the
 /// barred grades.
 /// </summary>
-/// <param name="rule">a rule's value on that day</param>
+/// <param name="getRule">a rule's value on that day</param>
 /// <param name="values">the values that gates and criteria read</param>
 /// <param name="reasonOf">returns the text that explains a gate</param>
 internal sealed class ScoreSheet(
     Scores settings,
-    Func<string, RuleValue> rule,
+    Func<string, RuleValue> getRule,
     IValues values,
     Func<GradeRestriction, Text> reasonOf
 )
 {
-    private readonly CriteriaRule criteria = rule(settings.Criteria).Criteria;
+    private readonly CriteriaRule criteria = getRule(settings.Criteria).Criteria;
     private readonly ImmutableArray<Criterion> applicable =
     [
-        .. rule(settings.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false),
+        .. getRule(settings.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false),
     ];
 
-    private ImmutableArray<ScoreLine>? knownLines;
+    private ImmutableArray<ScoreLine>? cachedLines;
     private ImmutableSortedDictionary<string, Text>? barredByGates;
 
-    public ImmutableArray<Band> Bands { get; } = settings.Bands is { } bands ? rule(bands).Bands.Bands : [];
+    public ImmutableArray<Band> Bands { get; } = settings.Bands is { } bands ? getRule(bands).Bands.Bands : [];
 
     public ImmutableArray<ScoreLine> Lines =>
-        knownLines ??= settings.By switch
+        cachedLines ??= settings.By switch
         {
             Scores.ByCriteria =>
             [
@@ -54,7 +54,7 @@ internal sealed class ScoreSheet(
                     criterion.Max,
                     criterion.Step,
                     JsonNamingPolicy.CamelCase.ConvertName(criterion.By.ToString()),
-                    Computed(criterion)
+                    ComputedPoints(criterion)
                 )),
             ],
             Scores.ByGroups =>
@@ -69,11 +69,11 @@ internal sealed class ScoreSheet(
             _ => [CombinedLine(Scores.Total, new("Tổng điểm", "Total"), criteria.Criteria)],
         };
 
-    private static ScoreLine CombinedLine(string id, Text label, IReadOnlyCollection<Criterion> of) =>
-        new(id, null, label, of.Sum(criterion => criterion.Max), of.Min(criterion => criterion.Step), "points");
+    private static ScoreLine CombinedLine(string id, Text label, IReadOnlyCollection<Criterion> combinedCriteria) =>
+        new(id, null, label, combinedCriteria.Sum(criterion => criterion.Max), combinedCriteria.Min(criterion => criterion.Step), "points");
 
-    private decimal? Computed(Criterion criterion) =>
-        criterion.By == CriterionKind.Computed ? Scoring.Computed(criterion, values.GetValue(criterion.Of!)) : null;
+    private decimal? ComputedPoints(Criterion criterion) =>
+        criterion.By == CriterionKind.Computed ? Scoring.ComputePoints(criterion, values.GetValue(criterion.Of!)) : null;
 
     /// <summary>Returns the points of a line; null: none were entered yet.</summary>
     public static decimal? PointsOf(ScoreLine line, JsonElement given) =>
@@ -93,7 +93,7 @@ internal sealed class ScoreSheet(
             return null;
         return settings.By == Scores.ByTotal
             ? points[0]
-            : Scoring.Scaled(
+            : Scoring.ScaleToFullTotal(
                 points.Sum() ?? 0,
                 applicable.Sum(criterion => criterion.Max),
                 criteria.Criteria.Sum(criterion => criterion.Max)
@@ -103,10 +103,10 @@ internal sealed class ScoreSheet(
     /// <summary>
     /// Returns the grades that the gates or too few points bar, each with its reason. A null sum is not known yet.
     /// </summary>
-    public ImmutableSortedDictionary<string, Text> Barred(decimal? sum)
+    public ImmutableSortedDictionary<string, Text> BarredGrades(decimal? sum)
     {
         var barred = barredByGates ??= settings.Gates is { } gates
-            ? ByGates(rule(gates).Gates, values, reasonOf)
+            ? GradesBarredByGates(getRule(gates).Gates, values, reasonOf)
             : ImmutableSortedDictionary<string, Text>.Empty;
         if (sum is not { } points)
             return barred;
@@ -128,7 +128,7 @@ internal sealed class ScoreSheet(
         );
     }
 
-    public static ImmutableSortedDictionary<string, Text> ByGates(
+    public static ImmutableSortedDictionary<string, Text> GradesBarredByGates(
         GatesRule rule,
         IValues values,
         Func<GradeRestriction, Text> reasonOf
@@ -185,9 +185,9 @@ internal sealed class ScoreSheet(
         if (SumOf(given) is not { } sum)
             return stored;
         stored[Scores.Sum] = sum;
-        var barred = Barred(sum);
-        if (Bands.FirstOrDefault(band => sum >= band.From) is { } by)
-            stored[Scores.Band] = by.Id;
+        var barred = BarredGrades(sum);
+        if (Bands.FirstOrDefault(band => sum >= band.From) is { } bandByPoints)
+            stored[Scores.Band] = bandByPoints.Id;
         if (Ceiling(barred) is { } best)
             stored[Scores.Ceiling] = best.Id;
         stored[Scores.Blocked] = new JsonArray([

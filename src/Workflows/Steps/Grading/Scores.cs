@@ -26,7 +26,7 @@ public sealed record Scores(string Criteria, string By, string Column)
         Differs = "differs";
 
     /// <summary>The path with which papers ask whether a grade is barred: <c>points.shut.excellent</c>.</summary>
-    public const string Shut = "shut";
+    public const string BarredPath = "shut";
 
     /// <summary>Paths to the columns that others filled in before, or to a grade that was given.</summary>
     public ImmutableArray<string> Before { get; init; } = [];
@@ -58,8 +58,8 @@ public sealed record Scores(string Criteria, string By, string Column)
     internal static Scores Read(Source source) =>
         new(
             source["criteria"].RequiredText("criteria"),
-            StepReader.Mode(source["by"], ByCriteria, ByGroups, ByTotal),
-            StepReader.Mode(source["column"], ["self", .. Columns.Keys.Except(["self"])])
+            StepReader.ReadMode(source["by"], ByCriteria, ByGroups, ByTotal),
+            StepReader.ReadMode(source["column"], ["self", .. Columns.Keys.Except(["self"])])
         )
         {
             Before = source["before"].Texts,
@@ -70,9 +70,9 @@ public sealed record Scores(string Criteria, string By, string Column)
         };
 
     /// <summary>Checks whether a path below the field names a value that the field holds.</summary>
-    internal static bool Holds(string path) =>
+    internal static bool HasPath(string path) =>
         path is Sum or Band or Ceiling or Blocked or Grade or Differs or $"{Blocked}.{Grade}"
-        || path.Split('.') is [Group or Given or Shut, _];
+        || path.Split('.') is [Group or Given or BarredPath, _];
 
     /// <summary>The rules that it refers to, each with the property that names it.</summary>
     internal IEnumerable<(string Property, string Rule, Type Content)> Rules =>

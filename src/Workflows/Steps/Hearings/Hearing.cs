@@ -35,7 +35,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Rule: how long before the day an invitation must have arrived.</summary>
     public required string Notice { get; init; }
 
-    internal override ImmutableArray<Field> OwnFields => HearingFields.All;
+    internal override ImmutableArray<Field> KindFields => HearingFields.All;
 
     // each hearing is separate, because another body hears the person again
     public override bool StandsAlone => true;
@@ -105,9 +105,9 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     {
         var prefill = new JsonObject();
         if (
-            context.Visit(Id) is { } before
-            && !IsFinal(before.Outcome)
-            && Value.GetValue(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited
+            context.Visit(Id) is { } previousVisit
+            && !IsFinal(previousVisit.Outcome)
+            && Value.GetValue(previousVisit.Data, HearingFields.Invitations) is { IsEmpty: false } invited
         )
             prefill[HearingFields.Invitations] = invited.ToJson();
         if (
@@ -146,7 +146,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         return new()
         {
             [HearingFields.SentOn] = sent,
-            [HearingFields.Way] = "by-hand",
+            [HearingFields.DeliveryMethod] = "by-hand",
             [HearingFields.ReceivedOn] = sent,
             [HearingFields.ForDate] = invitedFor,
             [HearingFields.ProofKeptAt] = "Mẫu",
@@ -162,7 +162,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         if (!lacksStatement || context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
         var typed = JsonObject.Create(context.Typed)!;
-        foreach (var field in isPostponed ? HearingFields.OfHearing : HearingFields.OfStatement)
+        foreach (var field in isPostponed ? HearingFields.HearingFieldIds : HearingFields.StatementFieldIds)
             typed.Remove(field);
         return JsonSerializer.SerializeToElement(typed);
     }
@@ -189,7 +189,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             ],
             Rows =
             [
-                new("person", ResultPaths[2].Label, [new(NameOf(context))]),
+                new("person", ResultPaths[2].Label, [new(NamesOfPeopleToHear(context))]),
                 new(
                     "hearers",
                     new($"Người nghe: thành viên của {body.Name.Vi}", $"To be heard by a member of {body.Name.En}"),
@@ -280,12 +280,12 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 : null;
         return new Settled(outcome, words)
         {
-            Record = Settled.Recorded(
+            Record = Settled.SerializeRecord(
                 new
                 {
                     invited = missed,
                     body = body.Name.Vi,
-                    person = NameOf(context),
+                    person = NamesOfPeopleToHear(context),
                 }
             ),
         };
@@ -354,7 +354,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             ? context.Seat(new VotingBody(Of, null))
             : new Seat(context.Place(Of) ?? context.Case.Organisation, "");
         var name = directory.LabelOf(at);
-        var heard = HeardIn(context);
+        var heard = PeopleToHear(context);
         if (OrganisationTypes.IsCell(directory.TypeAt(at, context.On)) && body is "" or Bodies.CellMeeting)
             return new(
                 name,
@@ -380,7 +380,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         );
     }
 
-    private ImmutableArray<PersonId> HeardIn(StepContext context)
+    private ImmutableArray<PersonId> PeopleToHear(StepContext context)
     {
         if (Person is not { } path)
             return context.Concerned is { } concerned ? [concerned] : [];
@@ -388,8 +388,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         return [.. ids.Select(id => new PersonId(id))];
     }
 
-    private string NameOf(StepContext context) =>
-        HeardIn(context)
+    private string NamesOfPeopleToHear(StepContext context) =>
+        PeopleToHear(context)
             .Select(person =>
                 person == context.Concerned
                     ? context.Case.Subject.Name
@@ -468,7 +468,7 @@ internal static class HearingKind
 
     private static Hearing Read(Source activity, string id, Text label)
     {
-        var step = StepReader.Human(
+        var step = StepReader.ReadHumanStep(
             activity,
             new Hearing(id, label)
             {

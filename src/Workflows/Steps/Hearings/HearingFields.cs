@@ -17,7 +17,7 @@ public static class HearingFields
 
     /// <summary>Columns of the invitations.</summary>
     public const string SentOn = "sentOn",
-        Way = "way",
+        DeliveryMethod = "way",
         ReceivedOn = "receivedOn",
         ForDate = "forDate",
         ProofKeptAt = "proofKeptAt",
@@ -28,16 +28,16 @@ public static class HearingFields
     public const string AsksDelay = "asks-delay";
 
     /// <summary>The fields of the statement and its signing. They are dropped when the person neither spoke nor wrote.</summary>
-    internal static readonly ImmutableArray<string> OfStatement = [Statement, OwnProposal, SignedByPerson, Witnesses];
+    internal static readonly ImmutableArray<string> StatementFieldIds = [Statement, OwnProposal, SignedByPerson, Witnesses];
 
     /// <summary>The fields that are dropped when the hearing is postponed. Its invitations were sent all the same.</summary>
-    internal static readonly ImmutableArray<string> OfHearing =
+    internal static readonly ImmutableArray<string> HearingFieldIds =
     [
         HeardOn,
         HeardBy,
         Present,
         MinutesKeptAt,
-        .. OfStatement,
+        .. StatementFieldIds,
     ];
 
     private static readonly Condition Unsigned = Condition.Parse(
@@ -51,7 +51,7 @@ public static class HearingFields
             Fields =
             [
                 new(SentOn, FieldType.Date, new("Ngày gửi giấy mời", "Sent on")) { Required = true },
-                new(Way, FieldType.Choice, new("Cách gửi", "Delivery method"))
+                new(DeliveryMethod, FieldType.Choice, new("Cách gửi", "Delivery method"))
                 {
                     Required = true,
                     Options =

@@ -9,7 +9,7 @@ namespace Procedures.Steps;
 /// </summary>
 public static class CoveredDuties
 {
-    private const string Id = "covered";
+    private const string CoveredKey = "covered";
 
     /// <summary>Returns a step's copy of its meeting, with the list of these duties if there are any.</summary>
     /// <param name="sitting">its votes do not name the stand-in, so any of their duties may be covered</param>
@@ -21,7 +21,7 @@ public static class CoveredDuties
         if (covered.Length == 0)
             return meeting;
         var marked = JsonObject.Create(meeting)!;
-        marked[Id] = new JsonArray(covered);
+        marked[CoveredKey] = new JsonArray(covered);
         return JsonSerializer.SerializeToElement(marked, CaseJson.Options);
 
         bool IsCovered(string duty) =>
@@ -34,20 +34,20 @@ public static class CoveredDuties
         SharedMeeting? latest = null;
         foreach (var copy in latestFirst)
         {
-            if (!AreIn(copy.Sheet))
+            if (!HasCoveredDuties(copy.Sheet))
                 return copy;
             latest ??= copy;
         }
         if (latest is null)
             return null;
-        var duties = latest.Sheet.GetProperty(Id).EnumerateArray().Select(duty => duty.GetString()!);
-        return latest with { Sheet = Without(latest.Sheet, [Id, .. duties]) };
+        var duties = latest.Sheet.GetProperty(CoveredKey).EnumerateArray().Select(duty => duty.GetString()!);
+        return latest with { Sheet = Without(latest.Sheet, [CoveredKey, .. duties]) };
     }
 
-    public static bool AreIn(JsonElement meeting) => meeting.TryGetProperty(Id, out _);
+    public static bool HasCoveredDuties(JsonElement meeting) => meeting.TryGetProperty(CoveredKey, out _);
 
     /// <summary>Returns the copy as earlier releases stored it.</summary>
-    public static JsonElement Unlisted(JsonElement meeting) => Without(meeting, [Id]);
+    public static JsonElement WithoutCoveredList(JsonElement meeting) => Without(meeting, [CoveredKey]);
 
     private static JsonElement Without(JsonElement meeting, string[] fields)
     {

@@ -56,7 +56,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>Returns the workflow's motions, followed by the motions that were typed into the form.</summary>
     public ImmutableArray<Motion> MotionsIn(JsonElement form) =>
-        OwnMotions is { } threshold ? [.. Motions, .. Motion.OwnIn(form, threshold)] : Motions;
+        OwnMotions is { } threshold ? [.. Motions, .. Motion.ReadOwnMotions(form, threshold)] : Motions;
 
     /// <summary>The name of the shared sheet whose open tasks form the agenda.</summary>
     public string? Lines { get; init; }
@@ -79,7 +79,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// A meeting with automatic invitations needs nobody to convene it, so it can also be recorded when no invitation
     /// was sent.
     /// </summary>
-    internal bool MayBeUninvited => Convening?.ByItself is not null && !IsSitting;
+    internal bool MayBeHeldUninvited => Convening?.ByItself is not null && !IsSitting;
 
     /// <summary>
     /// In a sitting, the "no objection" field gave each item its count. A correction would not update those items.
@@ -100,7 +100,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public override string? Agenda => Lines;
     public override Text? Act => new("Gửi kết quả", "Submit results");
 
-    internal override ImmutableArray<Part> OwnParts =>
+    internal override ImmutableArray<Part> KindParts =>
         [
             .. Convening is null
                 ? []
@@ -109,7 +109,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                         ConvenePart with
                         {
                             Fields = IsSitting
-                                ? SittingFields.Adapt(MeetingFields.OfConvening)
+                                ? SittingFields.Adapt(MeetingFields.ConveningFields)
                                 : MeetingFields.ListForInviting(this),
                             Due = Convening.Due,
                             Act = new("Triệu tập", "Convene"),
@@ -118,7 +118,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             HoldPart with
             {
                 Fields = IsSitting
-                    ? [.. SittingFields.Adapt(MeetingFields.ListForHolding(this)), .. SittingFields.Added]
+                    ? [.. SittingFields.Adapt(MeetingFields.ListForHolding(this)), .. SittingFields.ExtraFields]
                     : MeetingFields.ListForHolding(this),
                 EventDate = MeetingFields.MeetingDate,
             },
@@ -152,7 +152,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     public override IEnumerable<Use> Uses =>
         [
-            .. Use.Known("body", body: Body.CompetentAs is null ? Body.Kind : null, votes: true),
+            .. Use.PostOrBodyKind("body", body: Body.CompetentAs is null ? Body.Kind : null, votes: true),
             .. Use.Value("body.rows", Rows),
             .. Use.Place("body.of", Body.Of),
             .. Use.Rule<ThresholdRule>("quorum", Quorum),
@@ -174,10 +174,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override JsonObject Prefill(StepContext context)
     {
-        var start = IsConvened(context)
+        var prefill = IsConvened(context)
             ? MeetingForm.ResultPrefill(this, context)
             : MeetingForm.InvitationPrefill(this, context);
-        return IsSitting ? SittingForm.Prefill(this, context, start) : start;
+        return IsSitting ? SittingForm.Prefill(this, context, prefill) : prefill;
     }
 
     internal override void PrefillFromMeeting(JsonObject start, JsonElement meeting)
@@ -192,7 +192,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (!IsConvened(context))
             return MeetingForm.InvitationExample(this, context);
         var example = MeetingForm.ResultExample(this, context);
-        MeetingForm.NameDuties(example, this, context);
+        MeetingForm.AssignExampleDuties(example, this, context);
         return IsSitting ? SittingForm.Example(example) : example;
     }
 
@@ -200,7 +200,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         IsConvened(context) && context.Chosen is null ? MeetingForm.WithDefaults(this, context) : context.Typed;
 
     /// <summary>A meeting without a quorum has put nothing to the vote.</summary>
-    internal override JsonElement Recorded(JsonElement data, Settled settled) =>
+    internal override JsonElement DataToStore(JsonElement data, Settled settled) =>
         settled.Outcome == NoMeeting
             ? FormFields.Build(
                 data.EnumerateObject()
@@ -216,13 +216,13 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (context.Chosen is { } chosen && (IsConvened(context) || chosen.Id == NotHeld))
         {
             if (context.Case.Agenda?.FirstOrDefault(item => item.IsVoted) is { } voted)
-                throw new RefusedException(HasVoted(voted));
+                throw new RefusedException(AlreadyVotedRefusal(voted));
             var calledOff = CallOff(context, data, chosen, errors);
             return calledOff is not null && IsSitting && chosen.Id == Postpone
                 ? SittingForm.WithTitle(calledOff, this, context, Value.GetValue(data, MeetingFields.NewDate))
                 : calledOff;
         }
-        var settled = IsConvened(context) ? Count(context, data, errors) : Invite(context, data, errors);
+        var settled = IsConvened(context) ? SettleResult(context, data, errors) : Invite(context, data, errors);
         if (settled is null)
             return null;
         if (IsSitting)
@@ -235,14 +235,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     {
         var members = MeetingDuties.MembersOn(example);
         base.ApplyShortForm(example, shortForm);
-        MeetingDuties.GiveToPresent(example, shortForm, members);
+        MeetingDuties.ReassignToPresentMember(example, shortForm, members);
     }
 
     internal override ImmutableArray<CaseEvent> Abandon(StepContext context, string reason) =>
-        MeetingInvitation.Cancelled(this, context, reason, staying: []);
+        MeetingInvitation.BuildCancellations(this, context, reason, staying: []);
 
     internal override ImmutableArray<CaseEvent> FollowRoll(StepContext context) =>
-        Convening is null ? [] : MeetingInvitation.CancelledForLeavers(this, context);
+        Convening is null ? [] : MeetingInvitation.BuildCancellationsForLeavers(this, context);
 
     internal override void ReportMissing(StepContext context, JsonElement data, Errors errors)
     {
@@ -252,10 +252,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             && !errors.Has(MeetingFields.MeetingDate)
             && !errors.Has(MeetingFields.Roll)
         )
-            MeetingForm.Roll(this, context, data, errors);
+            MeetingForm.ReadRoll(this, context, data, errors);
     }
 
-    private static Refusal HasVoted(AgendaItem item) =>
+    private static Refusal AlreadyVotedRefusal(AgendaItem item) =>
         Refusal.Invalid(
             "outcome",
             $"Cuộc họp này đã biểu quyết hồ sơ {item.Number}. Nếu không họp, đề nghị mở lại bước biểu quyết của hồ sơ đó trước.",
@@ -285,30 +285,30 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         }
         if (context.By.Person is null && day <= context.Today)
-            return Settled.Then(Hold, new("Không gửi giấy mời", "No invitation was sent")) with
+            return Settled.ContinueWithPart(Hold, new("Không gửi giấy mời", "No invitation was sent")) with
             {
                 PrintsNothing = true,
             };
         if (IsOutOfPeriod(context, data, MeetingFields.PlannedOn, new("Ngày họp", "The meeting date"), errors))
             return null;
-        if (day < context.Today && MayBeUninvited)
+        if (day < context.Today && MayBeHeldUninvited)
         {
             var words = new Text(
                 $"Đã họp ngày {day.Print()}; không gửi giấy mời",
                 $"Met on {day.Print()}; no invitation was sent"
             );
-            return Settled.Then(Hold, words) with { PrintsNothing = true };
+            return Settled.ContinueWithPart(Hold, words) with { PrintsNothing = true };
         }
         if (Convening!.Notice is { } notice && context.Before(day, notice) < context.Today)
         {
             // tomorrow this meeting could be entered as held, so refusing it would only make people type another day
-            if (day == context.Today && MayBeUninvited)
+            if (day == context.Today && MayBeHeldUninvited)
             {
                 var words = new Text(
                     $"Họp hôm nay, {day.Print()}; không kịp hạn báo trước nên không có giấy mời",
                     $"Meeting today, {day.Print()}; too late for a formal invitation"
                 );
-                return Settled.Then(Hold, words) with { PrintsNothing = true };
+                return Settled.ContinueWithPart(Hold, words) with { PrintsNothing = true };
             }
             var rule = context.Rule(notice).Duration.Duration;
             errors.Add(
@@ -321,15 +321,15 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             );
             return null;
         }
-        return Settled.Then(Hold, new($"Họp ngày {day.Print()}", $"Meeting on {day.Print()}")) with
+        return Settled.ContinueWithPart(Hold, new($"Họp ngày {day.Print()}", $"Meeting on {day.Print()}")) with
         {
             Record = MeetingPack.Build(this, context, day),
             Brings = IsInvitedElsewhere(data)
                 ? []
                 :
                 [
-                    .. MeetingInvitation.CancelledForLeavers(this, context),
-                    MeetingInvitation.Convened(this, context, data),
+                    .. MeetingInvitation.BuildCancellationsForLeavers(this, context),
+                    MeetingInvitation.BuildInvitation(this, context, data),
                 ],
         };
     }
@@ -341,7 +341,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : new(chosen.Id)
             {
                 // keep the participants' attendance counts, although this meeting does not take place
-                Record = ResumedMeeting.HandOn(
+                Record = ResumedMeeting.WithEarlierAttendees(
                     Rows is null ? null : MeetingRecord.SessionsOnly(context.Visit(Id)?.Record),
                     this,
                     context
@@ -349,17 +349,17 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                 // notify the people who were invited to a day that has not passed, or who must come on a new date
                 Brings =
                     LastInvitation(context) is { } invited
-                    && (invited.Day >= context.Today || (chosen.Id == Postpone && !IsPast(context, data)))
+                    && (invited.Day >= context.Today || (chosen.Id == Postpone && !IsNewDateInPast(context, data)))
                     && !IsInvitedElsewhere(invited.Data)
                         ?
                         [
-                            .. MeetingInvitation.CancelledForLeavers(this, context),
-                            MeetingInvitation.CalledOff(this, context, data, invited.Day, invited.Data),
+                            .. MeetingInvitation.BuildCancellationsForLeavers(this, context),
+                            MeetingInvitation.BuildCallOffNotice(this, context, data, invited.Day, invited.Data),
                         ]
                         : [],
             };
 
-    private static bool IsPast(StepContext context, JsonElement data) =>
+    private static bool IsNewDateInPast(StepContext context, JsonElement data) =>
         Value.GetValue(data, MeetingFields.NewDate).Day < context.Today;
 
     /// <summary>
@@ -368,7 +368,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     private bool IsBroughtIntoPast(StepContext context, JsonElement data, Errors errors)
     {
-        if (!IsPast(context, data) || PlannedDate(context) is not { } planned)
+        if (!IsNewDateInPast(context, data) || PlannedDate(context) is not { } planned)
             return false;
         if (Value.GetValue(data, MeetingFields.NewDate).Day > planned)
             return false;
@@ -451,27 +451,27 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         );
     }
 
-    private Settled? Count(StepContext context, JsonElement data, Errors errors)
+    private Settled? SettleResult(StepContext context, JsonElement data, Errors errors)
     {
-        var roll = MeetingForm.Roll(this, context, data, errors);
+        var roll = MeetingForm.ReadRoll(this, context, data, errors);
         if (!errors.IsEmpty)
             return null;
-        var comingAndGoing = new SittingRoll(data);
-        comingAndGoing.Check(IsSitting ? context.Case.Agenda?.Length ?? 0 : null, errors);
+        var sittingRoll = new SittingRoll(data);
+        sittingRoll.Check(IsSitting ? context.Case.Agenda?.Length ?? 0 : null, errors);
         if (IsSitting)
-            roll = comingAndGoing.WithLatecomers(roll);
+            roll = sittingRoll.WithLatecomers(roll);
         MeetingDuties.Check(roll, data, errors);
-        var quorum = Quorum is { } share ? context.Rule(share).Threshold : null;
+        var quorum = Quorum is { } quorumRuleId ? context.Rule(quorumRuleId).Threshold : null;
         var summoned = MeetingForm.Base(this, context, quorum?.Base, roll);
         var count = MeetingForm.Count(this, context, summoned, roll, quorum?.Threshold);
         if (IsSitting)
-            count = SittingForm.Counted(count, context);
+            count = SittingForm.ApplyItemQuorums(count, context);
         var motions = CountMotions(context, data, roll, count, errors);
         if (!errors.IsEmpty)
             return null;
         var sessions = Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record);
         var record = MeetingRecord.Build(roll, count, motions, sessions);
-        if (MayBeUninvited)
+        if (MayBeHeldUninvited)
             record = MeetingRecord.WithAnnouncement(
                 record,
                 context,
@@ -483,7 +483,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         )
         {
             TookPlace = count.IsValid,
-            Record = ResumedMeeting.HandOn(record, this, context),
+            Record = ResumedMeeting.WithEarlierAttendees(record, this, context),
         };
     }
 
@@ -511,7 +511,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             else if (!votes.AddsUp)
                 errors.Add(motion.PathIn(data), votes.Refusal(motion.Label));
             else if (motion.MustPass && motion.IsPut(context) && !votes.IsAdopted)
-                errors.Add(motion.PathIn(data), motion.Rejected(votes));
+                errors.Add(motion.PathIn(data), motion.RejectionError(votes));
             counts.Add((motion.Id, votes));
         }
         return counts;
@@ -544,7 +544,7 @@ internal static class MeetingKind
         IsHuman = true,
         Parts = [Meeting.ConvenePart, Meeting.HoldPart],
         Icon = "users",
-        Paths = [VoteSheetFields.DatePath, .. MeetingFields.ResultPaths, .. MeetingFields.OfMotions],
+        Paths = [VoteSheetFields.DatePath, .. MeetingFields.ResultPaths, .. MeetingFields.MotionPaths],
         Outcomes =
         [
             new(Meeting.Held, new("Đã họp", "Held")) { Computed = true },
@@ -708,7 +708,7 @@ internal static class MeetingKind
         var rows = activity["body"].Input["rows"].Text;
         var convening = activity["convening"].Input;
         var agendaStep = activity["agendaStep"].Input.Text is { Length: > 0 } named ? named : null;
-        return StepReader.Human(
+        return StepReader.ReadHumanStep(
             activity,
             new Meeting(id, label)
             {

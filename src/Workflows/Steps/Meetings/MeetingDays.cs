@@ -7,7 +7,7 @@ namespace Procedures.Steps;
 public static class MeetingDays
 {
     /// <summary>Returns the day of the invitation, of a postponement or of a sitting's agenda. Null if nobody has named one.</summary>
-    public static DateOnly? Announced(CaseState @case, Definition definition)
+    public static DateOnly? AnnouncedDay(CaseState @case, Definition definition)
     {
         if (definition.HumanSteps.OfType<Meeting>().FirstOrDefault() is not { } meeting)
             return null;

@@ -7,7 +7,7 @@ namespace Procedures.Steps;
 /// <summary>Ensures that the chair, the minute-taker and the confirmer attended the meeting.</summary>
 internal static class MeetingDuties
 {
-    public static Text Absent(string name) =>
+    public static Text NotPresentError(string name) =>
         new(
             $"Đồng chí {name} không có mặt theo điểm danh. Đề nghị chọn người có mặt, hoặc sửa điểm danh.",
             $"{name} is not marked as present. Choose someone who attended, or correct the attendance."
@@ -23,12 +23,12 @@ internal static class MeetingDuties
             var holder = Value.GetValue(data, duty).Whole;
             var row = roll.Rows.FirstOrDefault(row => row.Member.Person.Value == holder);
             if (row is { State: not RollStates.Present })
-                errors.Add(duty, Absent(row.Member.Name));
+                errors.Add(duty, NotPresentError(row.Member.Name));
         }
     }
 
     /// <summary>In a scenario's example, moves the duties of absent people to the first member who is present.</summary>
-    public static void GiveToPresent(JsonObject example, JsonObject shortForm, IReadOnlyCollection<int> members)
+    public static void ReassignToPresentMember(JsonObject example, JsonObject shortForm, IReadOnlyCollection<int> members)
     {
         var form = JsonSerializer.SerializeToElement(example);
         var absent = Value

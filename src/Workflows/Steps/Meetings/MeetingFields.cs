@@ -51,7 +51,7 @@ public static class MeetingFields
 
     private const int MaxOwnMotions = 20;
 
-    internal static readonly ImmutableArray<Field> OfConvening =
+    internal static readonly ImmutableArray<Field> ConveningFields =
     [
         new(PlannedOn, FieldType.Date, new("Ngày họp", "Meeting date"))
         {
@@ -85,20 +85,20 @@ public static class MeetingFields
 
     internal static ImmutableArray<Field> ListForInviting(Meeting meeting)
     {
-        if (!meeting.MayBeUninvited)
-            return OfConvening;
+        if (!meeting.MayBeHeldUninvited)
+            return ConveningFields;
         var help = new Text(
             "Họp hôm nay hoặc đã họp thì ghi đúng ngày đó; khi ấy không có giấy mời. Họp hôm nay vẫn nhắn được qua Zalo.",
             "If it is today or has taken place, enter that day. No formal invitation is sent then, but you can still share today's on Zalo."
         );
-        return OfConvening.SetItem(0, OfConvening[0] with { NotBefore = [], Help = help });
+        return ConveningFields.SetItem(0, ConveningFields[0] with { NotBefore = [], Help = help });
     }
 
     internal static ImmutableArray<Field> ListForHolding(Meeting meeting)
     {
-        var cell = meeting.IsOfCell;
-        var (entitled, members) =
-            cell ? ("cell-officials", "cell-members")
+        var isCell = meeting.IsOfCell;
+        var (chairSource, memberSource) =
+            isCell ? ("cell-officials", "cell-members")
             : meeting.Rows is null ? ("committee-members", (string?)null)
             : (null, null);
         return
@@ -110,8 +110,8 @@ public static class MeetingFields
                 Help = new("Chỉ ghi khi họp nhiều ngày", "Only if the meeting lasted more than one day"),
             },
             new(Place, FieldType.Text, new("Nơi họp", "Venue")),
-            VoteSheetFields.ChairField(entitled),
-            VoteSheetFields.MinutesTakerField(members),
+            VoteSheetFields.ChairField(chairSource),
+            VoteSheetFields.MinutesTakerField(memberSource),
             new(Roll, FieldType.Repeat, new("Điểm danh", "Attendance"))
             {
                 Required = true,
@@ -193,7 +193,7 @@ public static class MeetingFields
             .. meeting.IsConfirmed
                 ? (Field[])
                     [
-                        VoteSheetFields.SecondPersonField(members) with
+                        VoteSheetFields.SecondPersonField(memberSource) with
                         {
                             Required = meeting.Confirmed,
                         },
@@ -201,7 +201,7 @@ public static class MeetingFields
                     ]
                 : [],
             .. meeting.TakesVotes
-                ? (Field[])[SittingFields.RollChangesField(members), SittingFields.StandInField(members)]
+                ? (Field[])[SittingFields.RollChangesField(memberSource), SittingFields.StandInField(memberSource)]
                 : [],
             new(NewDate, FieldType.Date, new("Ngày họp mới", "New date"))
             {
@@ -231,7 +231,7 @@ public static class MeetingFields
     ];
 
     /// <summary>What became of each motion.</summary>
-    internal static readonly ImmutableArray<RecordPath> OfMotions =
+    internal static readonly ImmutableArray<RecordPath> MotionPaths =
     [
         new("motions.{id}.adopted", "yesNo", new("{name}: được thông qua", "{name}: adopted")) { EachOf = Motions },
         new("motions.{id}.for", "number", new("{name}: số tán thành", "{name}: in favour")) { EachOf = Motions },
@@ -241,10 +241,10 @@ public static class MeetingFields
     internal static ImmutableArray<RecordPath> PathsOf(Meeting meeting) =>
         [
             .. ResultPaths,
-            .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
-            .. meeting.MayBeUninvited ? (RecordPath[])[MeetingRecord.Announced] : [],
+            .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.SessionsPath],
+            .. meeting.MayBeHeldUninvited ? (RecordPath[])[MeetingRecord.AnnouncedPath] : [],
             .. meeting.IsOfCommittee ? [] : (RecordPath[])[ResumedMeeting.Path],
-            .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.ForItem(motion.Id, motion.Label))),
+            .. meeting.Motions.SelectMany(motion => MotionPaths.Select(path => path.ForItem(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),
             .. meeting.IsSitting || meeting.TakesVotes ? (RecordPath[])[SittingFields.Agenda] : [],
         ];

@@ -14,10 +14,10 @@ internal static class MeetingForm
     /// </summary>
     public static JsonObject InvitationPrefill(Meeting meeting, StepContext context)
     {
-        var before = EarlierInvitation(meeting, context);
+        var earlierInvitation = EarlierInvitation(meeting, context);
         var prefill = new JsonObject();
-        foreach (var field in MeetingFields.OfConvening.Where(field => field.Id != MeetingFields.PlannedOn))
-            if (Value.GetValue(before, field.Id) is { IsEmpty: false } value)
+        foreach (var field in MeetingFields.ConveningFields.Where(field => field.Id != MeetingFields.PlannedOn))
+            if (Value.GetValue(earlierInvitation, field.Id) is { IsEmpty: false } value)
                 prefill[field.Id] = value.ToJson();
             else if (
                 field.Id is MeetingFields.Time or MeetingFields.Place or MeetingFields.InvitedElsewhere
@@ -201,7 +201,7 @@ internal static class MeetingForm
     /// Gives a cell's example the chair and minute-taker that its form is prefilled with. Otherwise the first member
     /// would get both duties.
     /// </summary>
-    public static void NameDuties(JsonObject example, Meeting meeting, StepContext context)
+    public static void AssignExampleDuties(JsonObject example, Meeting meeting, StepContext context)
     {
         var members = Members(meeting, context);
         if (!meeting.IsOfCell || LeadersOf(meeting, context, context.On, members) is not [var chair, ..] leaders)
@@ -272,7 +272,7 @@ internal static class MeetingForm
     }
 
     /// <summary>Reads the typed roll, checks it against the register of that day, and adds its errors.</summary>
-    public static MeetingRoll Roll(Meeting meeting, StepContext context, JsonElement data, Errors errors)
+    public static MeetingRoll ReadRoll(Meeting meeting, StepContext context, JsonElement data, Errors errors)
     {
         var members = Members(meeting, context).ToDictionary(member => member.Person.ToString());
         var states = new Dictionary<string, string>();
@@ -323,12 +323,12 @@ internal static class MeetingForm
             .Select(member => member.Name)
             .ToArray();
         if (missing.Length > 0 && !hasErrors)
-            errors.Add(MeetingFields.Roll, Missing(missing));
+            errors.Add(MeetingFields.Roll, MissingAttendanceError(missing));
         return new MeetingRoll([
             .. members
                 .Where(member => states.ContainsKey(member.Key))
                 .Select(member => new RollRow(member.Value, states[member.Key])),
-        ]).After(MissedBefore(meeting, context));
+        ]).WithMissedCounts(MissedBefore(meeting, context));
 
         void Refuse(string path, Text sentence)
         {
@@ -342,25 +342,25 @@ internal static class MeetingForm
     public static VoteBase Base(
         Meeting meeting,
         StepContext context,
-        string? by,
+        string? baseRuleId,
         MeetingRoll roll,
         VoteBase? summoned = null
     )
     {
-        if (by == WhoCounts.Present && summoned is not null)
+        if (baseRuleId == WhoCounts.Present && summoned is not null)
             return summoned.WhoCame(roll.Attendance);
         if (meeting.IsOfCommittee)
-            return context.Base(meeting.Body, roll.Attendance, by ?? WhoCounts.MembersOfBody, everybody: false);
-        var who = by is null or WhoCounts.MembersOfBody or WhoCounts.Present
+            return context.Base(meeting.Body, roll.Attendance, baseRuleId ?? WhoCounts.MembersOfBody, listsEverybody: false);
+        var whoCounts = baseRuleId is null or WhoCounts.MembersOfBody or WhoCounts.Present
             ? WhoCounts.Everybody
-            : WhoCounts.By(context.Rule(by));
+            : WhoCounts.By(context.Rule(baseRuleId));
         var members = roll.Rows.Select(row => row.Member);
         var attendance = roll.Attendance with
         {
             IsOfDelegates = meeting.IsOfDelegates(context),
             CameEarlier = ResumedMeeting.CameSoFar(meeting, context),
         };
-        return VoteBase.ForCell(who, members, context.On, attendance, context.Concerned);
+        return VoteBase.ForCell(whoCounts, members, context.On, attendance, context.Concerned);
     }
 
     /// <summary>Returns the smallest base that may meet.</summary>
@@ -377,7 +377,7 @@ internal static class MeetingForm
     )
     {
         var count = MeetingCounting.Count(summoned, roll.Attendance, quorum, Minimum(meeting, context));
-        if (meeting.Represented is not { } share || !count.IsValid)
+        if (meeting.Represented is not { } representedRuleId || !count.IsValid)
             return count;
         var tree = context.Facts.Organisations;
         var below = tree.ChildrenAt(meeting.Seat(context)?.Organisation ?? context.Case.Organisation, context.On)
@@ -387,11 +387,11 @@ internal static class MeetingForm
             .OfType<OrganisationId>()
             .Distinct()
             .ToArray();
-        return MeetingCounting.Represented(
+        return MeetingCounting.CheckRepresentation(
             count,
             below.Count(organisation => cells.Any(cell => tree.IsWithin(cell, organisation, context.On))),
             below.Length,
-            context.Rule(share).Threshold.Threshold
+            context.Rule(representedRuleId).Threshold.Threshold
         );
     }
 
@@ -405,7 +405,7 @@ internal static class MeetingForm
             context.Item?.Pending is not null
             || context.Recorded is { } recorded
                 && !FormFields
-                    .Differing(recorded, data)
+                    .FindDifferingIds(recorded, data)
                     .Any(field =>
                         field is MeetingFields.Motions or MeetingFields.AllInFavour or SittingFields.RollChanges
                     );
@@ -469,7 +469,7 @@ internal static class MeetingForm
             : state is RollStates.Exempt or RollStates.Elsewhere or RollStates.Suspended
                 && state != RollStates.KnownOf(member);
 
-    private static Text Missing(string[] names)
+    private static Text MissingAttendanceError(string[] names)
     {
         const int MaxNames = 4;
         var listed = string.Join(", ", names.Take(MaxNames));

@@ -7,7 +7,7 @@ namespace Procedures.Steps;
 /// <summary>Builds the notifications that the members of a body get about its meeting.</summary>
 internal static class MeetingInvitation
 {
-    private static readonly ImmutableArray<string> Announced =
+    private static readonly ImmutableArray<string> AnnouncedFieldIds =
     [
         MeetingFields.PlannedOn,
         MeetingFields.Time,
@@ -16,7 +16,7 @@ internal static class MeetingInvitation
     ];
 
     /// <summary>Builds the invitation. If it replaces an earlier one, it says what has changed, and why.</summary>
-    public static MeetingCalled Convened(Meeting meeting, StepContext context, JsonElement data)
+    public static MeetingCalled BuildInvitation(Meeting meeting, StepContext context, JsonElement data)
     {
         var before = MeetingForm.EarlierInvitation(meeting, context);
         return Build(
@@ -27,7 +27,7 @@ internal static class MeetingInvitation
             data
         ) with
         {
-            Changed = Value.GetValue(before, MeetingFields.PlannedOn).IsEmpty ? null : Changes(before, data),
+            Changed = Value.GetValue(before, MeetingFields.PlannedOn).IsEmpty ? null : DescribeChanges(before, data),
             Reason = context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Voided,
         };
     }
@@ -46,7 +46,7 @@ internal static class MeetingInvitation
             : null;
 
     /// <summary>Notifies the invited people that the meeting is postponed or called off.</summary>
-    public static MeetingCalled CalledOff(
+    public static MeetingCalled BuildCallOffNotice(
         Meeting meeting,
         StepContext context,
         JsonElement data,
@@ -56,14 +56,14 @@ internal static class MeetingInvitation
         Value.GetValue(data, MeetingFields.NewDate).Day is { } day
             ? Build(meeting, context, MeetingNews.Postponed, day, invitation) with
             {
-                Changed = DateChange(invitedFor, day),
+                Changed = DescribeDateChange(invitedFor, day),
             }
             : Build(meeting, context, MeetingNews.CalledOff, invitedFor, invitation);
 
     /// <summary>Cancels the invitation of everybody who no longer belongs to the body.</summary>
-    public static ImmutableArray<CaseEvent> CancelledForLeavers(Meeting meeting, StepContext context) =>
-        HasBegun(meeting, context)
-            ? Cancelled(
+    public static ImmutableArray<CaseEvent> BuildCancellationsForLeavers(Meeting meeting, StepContext context) =>
+        MayHaveInvited(meeting, context)
+            ? BuildCancellations(
                 meeting,
                 context,
                 "Đồng chí không còn thuộc thành phần cuộc họp này.",
@@ -73,14 +73,14 @@ internal static class MeetingInvitation
 
     /// <summary>The cancellation for everybody who holds an invitation to a day that has not passed.</summary>
     /// <param name="staying">the people whose invitation stays valid</param>
-    public static ImmutableArray<CaseEvent> Cancelled(
+    public static ImmutableArray<CaseEvent> BuildCancellations(
         Meeting meeting,
         StepContext context,
         string reason,
         ImmutableArray<Recipient> staying
     )
     {
-        if (!HasBegun(meeting, context))
+        if (!MayHaveInvited(meeting, context))
             return [];
         var calls = context
             .Facts.History()
@@ -112,7 +112,7 @@ internal static class MeetingInvitation
     }
 
     /// <summary>Whether anybody may have been invited yet. Until then the history need not be read.</summary>
-    private static bool HasBegun(Meeting meeting, StepContext context) =>
+    private static bool MayHaveInvited(Meeting meeting, StepContext context) =>
         meeting.Convening is not null
         && (!context.Case.PartsOf(meeting.Id).IsEmpty || context.Visit(meeting.Id) is not null);
 
@@ -155,17 +155,17 @@ internal static class MeetingInvitation
         return [.. invited.Concat(assignedMembers).DistinctBy(recipient => recipient.Person)];
     }
 
-    private static Text? Changes(JsonElement before, JsonElement now)
+    private static Text? DescribeChanges(JsonElement before, JsonElement now)
     {
         var changed = MeetingFields
-            .OfConvening.Where(field =>
-                Announced.Contains(field.Id)
+            .ConveningFields.Where(field =>
+                AnnouncedFieldIds.Contains(field.Id)
                 && Value.GetValue(before, field.Id).Print() != Value.GetValue(now, field.Id).Print()
             )
             .Select(field =>
                 field.Id == MeetingFields.Agenda
                     ? new("nội dung", "the agenda")
-                    : Change(field.Label, Value.GetValue(before, field.Id), Value.GetValue(now, field.Id))
+                    : DescribeChange(field.Label, Value.GetValue(before, field.Id), Value.GetValue(now, field.Id))
             )
             .ToArray();
         return changed.Length == 0
@@ -176,11 +176,11 @@ internal static class MeetingInvitation
             );
     }
 
-    private static Text DateChange(DateOnly before, DateOnly now) =>
-        Change(MeetingFields.OfConvening[0].Label, Value.Of(before), Value.Of(now));
+    private static Text DescribeDateChange(DateOnly before, DateOnly now) =>
+        DescribeChange(MeetingFields.ConveningFields[0].Label, Value.Of(before), Value.Of(now));
 
     /// <summary>"ngày họp 03/01/2027 → 05/01/2027".</summary>
-    private static Text Change(Text label, Value before, Value now) =>
+    private static Text DescribeChange(Text label, Value before, Value now) =>
         DayNames.InSentence(label) is var name && before.IsEmpty
             ? new($"{name.Vi} {now.Print()}", $"{name.En} {now.Print()}")
             : new($"{name.Vi} {before.Print()} → {now.Print()}", $"{name.En} {before.Print()} → {now.Print()}");

@@ -14,7 +14,7 @@ internal static class MeetingOffer
     private static OfferedSheet Build(Meeting meeting, StepContext context)
     {
         var errors = new Errors([]);
-        var roll = MeetingForm.Roll(meeting, context, MeetingForm.WithDefaults(meeting, context), errors);
+        var roll = MeetingForm.ReadRoll(meeting, context, MeetingForm.WithDefaults(meeting, context), errors);
         var members = MeetingForm.Members(meeting, context);
         var quorum = meeting.Quorum is { } share ? context.Rule(share).Threshold : null;
         var baseIfAbsent = MeetingForm.Base(meeting, context, quorum?.Base, RollWith(members, RollStates.Absent));
@@ -64,7 +64,7 @@ internal static class MeetingOffer
                 new(
                     "onPaper",
                     new("Mời bằng giấy", "Invited on paper"),
-                    meeting.MayBeUninvited && MeetingInvitation.SentAheadOn(context) is null
+                    meeting.MayBeHeldUninvited && MeetingInvitation.SentAheadOn(context) is null
                         ? []
                         : RowsOf(member => !member.HasMail && RollStates.KnownOf(member) is null)
                 ),

@@ -39,12 +39,12 @@ internal static class MeetingPack
         if (!MustVote(meeting))
             return null;
         var members = MeetingForm.Members(meeting, context with { On = day });
-        var most = members.Count(member =>
+        var largestBase = members.Count(member =>
             member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false }
         );
-        var least =
-            most > 0 && meeting.Quorum is { } quorum ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(most) : 1;
-        return Settled.Recorded(
+        var smallestBase =
+            largestBase > 0 && meeting.Quorum is { } quorum ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(largestBase) : 1;
+        return Settled.SerializeRecord(
             new
             {
                 invited = members.Select(
@@ -59,8 +59,8 @@ internal static class MeetingPack
                 ),
                 shares = NeededRow.List(
                     context.Rule(meeting.Motions.First(motion => motion.Required).Threshold).Threshold.Threshold,
-                    least,
-                    most
+                    smallestBase,
+                    largestBase
                 ),
             }
         );

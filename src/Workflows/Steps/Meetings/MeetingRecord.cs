@@ -17,7 +17,7 @@ internal static class MeetingRecord
     private const string Came = "came",
         Absences = "missed";
 
-    internal static readonly RecordPath OfSessions = new(
+    internal static readonly RecordPath SessionsPath = new(
         Sessions,
         RecordPath.Rows,
         new("Số buổi của từng người", "Attendance by member")
@@ -31,7 +31,7 @@ internal static class MeetingRecord
         ],
     };
 
-    internal static readonly RecordPath Announced = new(
+    internal static readonly RecordPath AnnouncedPath = new(
         "announced",
         "yesNo",
         new("Đã mời trước ngày họp", "Invited before the day")
@@ -43,15 +43,15 @@ internal static class MeetingRecord
     /// </summary>
     public static JsonElement WithAnnouncement(JsonElement record, StepContext context, DateOnly? heldOn)
     {
-        var withIt = JsonObject.Create(record)!;
-        withIt[Announced.Path] = MeetingInvitation.SentAheadOn(context) < heldOn;
-        return JsonSerializer.SerializeToElement(withIt);
+        var updated = JsonObject.Create(record)!;
+        updated[AnnouncedPath.Path] = MeetingInvitation.SentAheadOn(context) < heldOn;
+        return JsonSerializer.SerializeToElement(updated);
     }
 
     /// <param name="before">the record with the attendance counts before this meeting</param>
     public static JsonArray SessionsOf(MeetingRoll roll, JsonElement? before)
     {
-        var known = before is { } record
+        var earlierCounts = before is { } record
             ? Value
                 .GetValue(record, Sessions)
                 .Items.OfType<ObjectValue>()
@@ -61,13 +61,13 @@ internal static class MeetingRecord
             .. roll.Rows.Select(row => new JsonObject
             {
                 [MeetingFields.Member] = row.Member.Person.Value,
-                [Came] = Times(row, Came) + (row.State == RollStates.Present ? 1 : 0),
-                [Absences] = Times(row, Absences) + (row.State == RollStates.Present ? 0 : 1),
+                [Came] = EarlierCount(row, Came) + (row.State == RollStates.Present ? 1 : 0),
+                [Absences] = EarlierCount(row, Absences) + (row.State == RollStates.Present ? 0 : 1),
             }),
         ]);
 
-        int Times(RollRow row, string column) =>
-            known.TryGetValue(row.Member.Person.Value, out var previous)
+        int EarlierCount(RollRow row, string column) =>
+            earlierCounts.TryGetValue(row.Member.Person.Value, out var previous)
                 ? Value.GetValue(previous.Json, column).Whole ?? 0
                 : 0;
     }
@@ -127,10 +127,10 @@ internal static class MeetingRecord
                             KeyValuePair.Create(row.Member.Person.ToString(), (JsonNode?)JsonValue.Create(row.Missed))
                         )
                 ),
-            }.With(sessions)
+            }.WithSessions(sessions)
         );
 
-    private static JsonObject With(this JsonObject record, JsonArray? sessions)
+    private static JsonObject WithSessions(this JsonObject record, JsonArray? sessions)
     {
         if (sessions is not null)
             record[Sessions] = sessions;

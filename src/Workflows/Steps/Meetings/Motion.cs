@@ -10,9 +10,9 @@ namespace Procedures.Steps;
 /// <param name="When">it is put only while this holds; null: always</param>
 public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
 {
-    private static readonly string[] Counts = [MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion];
+    private static readonly string[] CountFieldIds = [MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion];
 
-    private static readonly Text NoCount = new(
+    private static readonly Text MissingCountError = new(
         "Chưa ghi kết quả biểu quyết. Đề nghị đánh dấu “Tất cả tán thành”, hoặc ghi số phiếu.",
         "The result of the vote is missing. Tick “All in favour”, or enter the votes."
     );
@@ -35,7 +35,7 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
     internal (string Path, Text Sentence)? MissingIn(JsonElement form, bool isCountImplied)
     {
         if (!HasCount(form))
-            return (MeetingFields.AllInFavour, NoCount);
+            return (MeetingFields.AllInFavour, MissingCountError);
         if (IsUnanimous(form) && !isCountImplied)
             return (
                 PathIn(form),
@@ -50,7 +50,7 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
     }
 
     /// <summary>The error for a motion that must pass and was rejected.</summary>
-    internal Text Rejected(MotionCount votes)
+    internal Text RejectionError(MotionCount votes)
     {
         var result = votes.Result(Label);
         return new(
@@ -60,13 +60,13 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
     }
 
     private bool HasOwnCount(JsonElement form) =>
-        RowIn(form) is { } row && Counts.Any(count => !Value.GetValue(row, count).IsEmpty);
+        RowIn(form) is { } row && CountFieldIds.Any(count => !Value.GetValue(row, count).IsEmpty);
 
     private bool IsUnanimous(JsonElement form) =>
         !IsOwn && !HasOwnCount(form) && Value.GetValue(form, MeetingFields.AllInFavour).YesNo == true;
 
     /// <summary>Reads the motions that a meeting has worded itself. A row without wording is skipped.</summary>
-    internal static IEnumerable<Motion> OwnIn(JsonElement form, string threshold) =>
+    internal static IEnumerable<Motion> ReadOwnMotions(JsonElement form, string threshold) =>
         from row in form.ItemsOf(MeetingFields.OwnMotions).Index()
         let words = Value.GetValue(row.Item, MeetingFields.Wording).Print().TrimEnd('.', ' ')
         where words.Length > 0
@@ -76,18 +76,18 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
 
     /// <summary>Returns the row of the form that holds the motion's counts; null if there is none.</summary>
     internal JsonElement? RowIn(JsonElement form) =>
-        IndexIn(form) is { } index ? form.ItemsOf(Repeat).ElementAt(index) : null;
+        IndexIn(form) is { } index ? form.ItemsOf(RepeatFieldId).ElementAt(index) : null;
 
     /// <summary>Returns the form path at which an error of the counts is shown.</summary>
-    internal string PathIn(JsonElement form) => $"{Repeat}[{IndexIn(form) ?? 0}].{MeetingFields.For}";
+    internal string PathIn(JsonElement form) => $"{RepeatFieldId}[{IndexIn(form) ?? 0}].{MeetingFields.For}";
 
-    private string Repeat => IsOwn ? MeetingFields.OwnMotions : MeetingFields.Motions;
+    private string RepeatFieldId => IsOwn ? MeetingFields.OwnMotions : MeetingFields.Motions;
 
     private int? IndexIn(JsonElement form)
     {
         if (OwnRow is { } own)
             return own;
-        var ids = form.ItemsOf(Repeat).Select(row => Value.GetValue(row, MeetingFields.Motion).Print()).ToList();
+        var ids = form.ItemsOf(RepeatFieldId).Select(row => Value.GetValue(row, MeetingFields.Motion).Print()).ToList();
         return ids.Contains(Id) ? ids.IndexOf(Id) : null;
     }
 }

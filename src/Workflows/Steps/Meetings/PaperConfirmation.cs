@@ -40,7 +40,7 @@ public static class PaperConfirmation
     };
 
     /// <summary>The field as an entry from paper asks for it, whether or not the second person has an account.</summary>
-    internal static readonly Field OfPaper = Field with
+    internal static readonly Field PaperEntryField = Field with
     {
         Required = true,
         Help = null,
@@ -49,7 +49,7 @@ public static class PaperConfirmation
     };
 
     /// <summary>The field as a form asks for it.</summary>
-    internal static readonly Field Asked = Field with
+    internal static readonly Field FormField = Field with
     {
         Required = true,
         Options = Field.Options.RemoveAll(option => option.Id == ByOther),

@@ -59,7 +59,7 @@ internal static class ResumedMeeting
         election.Outcome != Election.NoMeeting && context.Case.Visits.Values.Any(step => step.Number > election.Number);
 
     /// <summary>Adds those who attended earlier sessions to the record of this one.</summary>
-    public static JsonElement? HandOn(JsonElement? record, Meeting meeting, StepContext context)
+    public static JsonElement? WithEarlierAttendees(JsonElement? record, Meeting meeting, StepContext context)
     {
         var came = CameSoFar(meeting, context);
         if (came.IsEmpty)

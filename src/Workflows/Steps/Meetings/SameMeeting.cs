@@ -12,18 +12,18 @@ public static class SameMeeting
         Another = "another";
 
     /// <summary>The forms are of one meeting, unless they differ and one of them says that it was another.</summary>
-    public static bool Holds(JsonElement first, JsonElement second)
+    public static bool AreOneMeeting(JsonElement first, JsonElement second)
     {
         var isDenied = Value.TextAt(first, Id) == Another || Value.TextAt(second, Id) == Another;
-        return CameTogether(first) && CameTogether(second) && (!isDenied || Differences(first, second).Length == 0);
+        return MetInPerson(first) && MetInPerson(second) && (!isDenied || Differences(first, second).Length == 0);
     }
 
     /// <summary>Whether a vote was taken where a meeting was held, so that the meeting's roll says who came.</summary>
     internal static bool IsSameRoom(JsonElement vote, JsonElement meeting) =>
-        Value.TextAt(vote, Id) != Another && CameTogether(vote) && !Differences(vote, meeting).Contains(Place);
+        Value.TextAt(vote, Id) != Another && MetInPerson(vote) && !Differences(vote, meeting).Contains(Place);
 
     /// <summary>Nobody meets for a written vote, or for a meeting that was called off.</summary>
-    internal static bool CameTogether(JsonElement form) =>
+    internal static bool MetInPerson(JsonElement form) =>
         !Value.GetValue(form, Chair).IsEmpty && Value.TextAt(form, Form) != WrittenOpinion;
 
     /// <summary>Returns the facts that both forms state, but differently.</summary>
@@ -33,9 +33,9 @@ public static class SameMeeting
 
         bool Differs(string field)
         {
-            var own = Comparable(Value.GetValue(first, field));
-            var other = Comparable(Value.GetValue(second, field));
-            return own.Length > 0 && other.Length > 0 && !own.Equals(other, StringComparison.OrdinalIgnoreCase);
+            var firstValue = Comparable(Value.GetValue(first, field));
+            var secondValue = Comparable(Value.GetValue(second, field));
+            return firstValue.Length > 0 && secondValue.Length > 0 && !firstValue.Equals(secondValue, StringComparison.OrdinalIgnoreCase);
         }
     }
 

@@ -38,7 +38,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     internal override ImmutableArray<Field> CurrentFields(StepContext context)
     {
         var @base = StepContext.Try(() => context.Base(Body, Attendance.Unknown), out _);
-        var fields = VoteSheetFields.AskedOf(@base, Fields);
+        var fields = VoteSheetFields.FieldsForBase(@base, Fields);
         return Forms.IsEmpty ? fields : [.. fields.Select(WithPermittedForms)];
     }
 
@@ -50,7 +50,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             }
             : field;
 
-    internal override ImmutableArray<Field> OwnFields => VoteSheetFields.Build(Body);
+    internal override ImmutableArray<Field> KindFields => VoteSheetFields.Build(Body);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override bool NeedsFacts => true;
@@ -81,9 +81,9 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths => ResultPaths;
 
-    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. OnPaper, .. MinutesPaths.OfVote];
+    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. PaperOnlyPaths, .. MinutesPaths.OfVote];
 
-    private static readonly ImmutableArray<RecordPath> OnPaper =
+    private static readonly ImmutableArray<RecordPath> PaperOnlyPaths =
     [
         new("vote.body", RecordPath.Text, new("Tập thể biểu quyết", "Voting body")),
         new("vote.organisation", RecordPath.Text, new("Tổ chức của tập thể này", "Voting body’s organisation")),
@@ -120,7 +120,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             && known <= vote.Base.Size
                 ? (int)known
                 : vote.Base.Size;
-        var sheet = VoteSheetFields.Unanimous(vote.Base, present, context.Concerned);
+        var sheet = VoteSheetFields.BuildUnanimousSheet(vote.Base, present, context.Concerned);
         if (!Permits(VoteSheetFields.SecretBallot))
         {
             sheet[VoteSheetFields.Form] = Forms[0];
@@ -259,7 +259,7 @@ internal static class VoteKind
             "Records a body’s vote and calculates the result under the rules in force on the meeting date."
         ),
         (activity, id, label) =>
-            StepReader.Human(
+            StepReader.ReadHumanStep(
                 activity,
                 new Vote(id, label)
                 {
@@ -327,7 +327,7 @@ internal static class VoteKind
                 VoteSheetFields.WrittenOpinion,
             ])
         )
-            source.Error($"Không có hình thức biểu quyết “{unknown}”.", $"Unknown voting method “{unknown}”.");
+            source.ReportError($"Không có hình thức biểu quyết “{unknown}”.", $"Unknown voting method “{unknown}”.");
         return forms;
     }
 }

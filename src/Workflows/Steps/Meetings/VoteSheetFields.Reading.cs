@@ -58,7 +58,7 @@ public static partial class VoteSheetFields
     }
 
     /// <summary>Whether only the tellers can know a field's value. Such a field is never prefilled, whatever the workflow says.</summary>
-    internal static bool IsCounted(Field field, HumanStep step) =>
+    internal static bool IsTellerCount(Field field, HumanStep step) =>
         field is { Type: FieldType.Number, ReadOnly: false }
         && field.Id switch
         {
@@ -106,10 +106,10 @@ public static partial class VoteSheetFields
     {
         if (vote.Step.Voters is null || !meeting.TryGetProperty(MeetingFields.Roll, out var absentees))
             return null;
-        if (StepContext.Try(() => vote.Step.BaseOfOwnBallot(vote, Attendance.Unknown), out _) is not { } certain)
+        if (StepContext.Try(() => vote.Step.BaseOfOwnBallot(vote, Attendance.Unknown), out _) is not { } baseWithoutAttendance)
             return null;
         var absent = absentees.EnumerateArray().Select(row => GradedFields.PersonIn(row, MeetingFields.Member));
-        var came = certain.Excluded.Select(member => member.Member).Except(absent.OfType<PersonId>());
+        var came = baseWithoutAttendance.Excluded.Select(member => member.Member).Except(absent.OfType<PersonId>());
         return vote.Step.BaseOfOwnBallot(vote, Attendance.From(came));
     }
 
@@ -127,7 +127,7 @@ public static partial class VoteSheetFields
     /// Returns a secret ballot in which everybody present is in favour. The first members of the base, except the person concerned, are
     /// chair, minutes taker and second person.
     /// </summary>
-    internal static JsonObject Unanimous(VoteBase @base, int present, PersonId? concerned)
+    internal static JsonObject BuildUnanimousSheet(VoteBase @base, int present, PersonId? concerned)
     {
         var sheet = new JsonObject
         {

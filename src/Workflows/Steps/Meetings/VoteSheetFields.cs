@@ -41,11 +41,11 @@ public static partial class VoteSheetFields
     /// What <see cref="MemberCard"/> is called at a sitting of a committee. Members raise their hands there, unless the
     /// step prescribes cards.
     /// </summary>
-    public static Text OpenVoteAtSitting(HumanStep? step) =>
+    public static Text OpenVoteNameAtSitting(HumanStep? step) =>
         step is Vote vote && vote.Forms.Contains(MemberCard) ? ShowOfCards : ShowOfHands;
 
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
-    public static readonly ImmutableArray<string> OfMeeting =
+    public static readonly ImmutableArray<string> SharedMeetingFields =
     [
         Place,
         Chair,
@@ -64,19 +64,19 @@ public static partial class VoteSheetFields
     public const string Score = "score";
 
     /// <summary>
-    /// Extracts the meeting's shared data from a sheet and its record: the fields of <see cref="OfMeeting"/> and the roll. The roll lists
+    /// Extracts the meeting's shared data from a sheet and its record: the fields of <see cref="SharedMeetingFields"/> and the roll. The roll lists
     /// only those who did not come. Empty values are left out.
     /// </summary>
-    public static JsonElement MeetingOf(JsonElement sheet, JsonElement? found = null)
+    public static JsonElement MeetingOf(JsonElement sheet, JsonElement? stepRecord = null)
     {
-        var meeting = OfMeeting
+        var meeting = SharedMeetingFields
             .Add(Attended)
             .Add(Expected)
             .Select(field =>
                 (
                     Field: field,
                     Value: Value.GetValue(sheet, field) is { IsEmpty: false } typed ? typed
-                    : found is { } record ? Value.GetValue(record, field)
+                    : stepRecord is { } record ? Value.GetValue(record, field)
                     : Value.Empty
                 )
             )
@@ -103,8 +103,8 @@ public static partial class VoteSheetFields
 
     public static ImmutableArray<Field> Build(VotingBody body)
     {
-        var entitled = body.IsCell ? "cell-officials" : "committee-members";
-        var members = body.IsCell ? "cell-members" : null;
+        var voterSource = body.IsCell ? "cell-officials" : "committee-members";
+        var memberSource = body.IsCell ? "cell-members" : null;
         ImmutableArray<FieldOption> forms =
         [
             new(SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
@@ -115,13 +115,13 @@ public static partial class VoteSheetFields
         var ballots = JsonSerializer.Serialize(forms.Select(form => form.Id).Where(form => form != MemberCard));
 
         var hasBallots = new Compare(new PathTerm(Form), Operator.In, Literal(ballots));
-        var teller = Field.RequiredMember(Teller, "Người kiểm phiếu", "Teller", members ?? entitled) with
+        var teller = Field.RequiredMember(Teller, "Người kiểm phiếu", "Teller", memberSource ?? voterSource) with
         {
             Required = false,
             ShownWhen = hasBallots,
         };
 
-        Field Ballots(string id, string vi, string en) =>
+        Field BallotCountField(string id, string vi, string en) =>
             Field.RequiredCount(id, vi, en) with
             {
                 ShownWhen = hasBallots,
@@ -131,19 +131,19 @@ public static partial class VoteSheetFields
         [
             new Field(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
             new Field(Place, FieldType.Text, new("Nơi họp", "Venue")),
-            ChairField(entitled),
-            MinutesTakerField(members),
+            ChairField(voterSource),
+            MinutesTakerField(memberSource),
             new Field(Form, FieldType.Choice, new("Hình thức biểu quyết", "Voting method"))
             {
                 Required = true,
                 Options = forms,
             },
-            ExcludedField(entitled),
+            ExcludedField(voterSource),
             AlsoPresentField,
             Field.RequiredCount(Present, "Số có mặt", "Present"),
-            Ballots(Issued, "Số phiếu phát ra", "Ballots issued"),
-            Ballots(Collected, "Số phiếu thu về", "Ballots collected"),
-            Ballots(Valid, "Số phiếu hợp lệ", "Valid ballots"),
+            BallotCountField(Issued, "Số phiếu phát ra", "Ballots issued"),
+            BallotCountField(Collected, "Số phiếu thu về", "Ballots collected"),
+            BallotCountField(Valid, "Số phiếu hợp lệ", "Valid ballots"),
             Field.RequiredCount(For, "Tán thành", "For"),
             Field.RequiredCount(Against, "Không tán thành", "Against"),
             Field.RequiredCount(NoOpinion, "Không có ý kiến", "Abstentions") with
@@ -153,7 +153,7 @@ public static partial class VoteSheetFields
             teller,
             new Field(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
-            SecondPersonField(members),
+            SecondPersonField(memberSource),
             PaperConfirmation.Field,
         ];
     }
@@ -214,7 +214,7 @@ public static partial class VoteSheetFields
 
     /// <summary>A sheet asks who came only where that changes the base.</summary>
     /// <param name="base">null: the base cannot be computed</param>
-    internal static ImmutableArray<Field> AskedOf(VoteBase? @base, ImmutableArray<Field> fields) =>
+    internal static ImmutableArray<Field> FieldsForBase(VoteBase? @base, ImmutableArray<Field> fields) =>
         @base is { DependsOnWhoCame: true } ? fields : fields.RemoveAll(field => field.Id == AlsoPresent);
 
     private static LiteralTerm Literal(string json) => new(JsonElement.Parse(json));

@@ -12,7 +12,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     public const string GroupName = "groupName";
 
     /// <summary>The field from which the term for the places reads the current group.</summary>
-    private static readonly Field GroupOfPlaces = new("group", FieldType.Text, new("Nhóm đang xét", "Current group"));
+    private static readonly Field CurrentGroupField = new("group", FieldType.Text, new("Nhóm đang xét", "Current group"));
 
     public static readonly ImmutableArray<StepInput> Inputs =
     [
@@ -46,25 +46,25 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     {
         var names = activity["names"].Input.Text ?? "";
         if (names == "")
-            activity["names"].Missing(Inputs[0].Label.Vi, Inputs[0].Label.En);
+            activity["names"].ReportMissing(Inputs[0].Label.Vi, Inputs[0].Label.En);
         var list = new ContenderList(names, null, activity["places"].Input.Term);
-        return list with { Group = list.Column(activity["group"].Input) };
+        return list with { Group = list.ReadColumnPath(activity["group"].Input) };
     }
 
     /// <summary>Reads a path that must be a column of these rows.</summary>
-    public string? Column(Source source)
+    public string? ReadColumnPath(Source source)
     {
         if (source.Text is not { Length: > 0 } path)
             return null;
         if (RowsOf(path) != RowsOf(Names))
-            source.Error(
+            source.ReportError(
                 "Cột này phải thuộc cùng danh sách với những người được xét.",
                 "This column must be in the same list as the names."
             );
         return path;
     }
 
-    public IEnumerable<Use> Uses => [.. Use.Value("group", Group), .. Use.Term("places", Places, [GroupOfPlaces])];
+    public IEnumerable<Use> Uses => [.. Use.Value("group", Group), .. Use.Term("places", Places, [CurrentGroupField])];
 
     /// <summary>The value of a column in each row, empty ones included.</summary>
     public static ImmutableArray<Value> Cells(StepContext context, string path) =>

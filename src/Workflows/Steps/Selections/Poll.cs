@@ -42,7 +42,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
 
     public override ImmutableArray<RecordPath> Paths => PollKind.ResultPaths;
 
-    internal override ImmutableArray<Field> OwnFields =>
+    internal override ImmutableArray<Field> KindFields =>
         Candidates.Group is not null
             ? PollFields.All
             :
@@ -77,7 +77,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     }
 
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        TieChoice.Ask(
+        TieChoice.AdaptFields(
             Fields,
             StepContext.Try(() => HasQuorum(context, context.Typed) ? Shortlists(context, context.Typed) : null, out _)
                 ?? []
@@ -164,9 +164,9 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             groupName = contender.Group.Label.Vi,
             votes = contender.Merit.First,
         });
-        return new(winners.Count > 0 ? Passed : Nobody, WordsOf(context, data, winners))
+        return new(winners.Count > 0 ? Passed : Nobody, DescribeResult(context, data, winners))
         {
-            Record = Settled.Recorded(
+            Record = Settled.SerializeRecord(
                 new
                 {
                     needed = Threshold is null ? 0 : Needed(context, data, Threshold),
@@ -198,7 +198,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate cannot confirm the count.")
             );
         var valid = Value.GetValue(data, VoteSheetFields.Valid).Whole;
-        var sums = Counted(context, data).Select(group => group.Sum(contender => contender.Merit.First));
+        var sums = ContendersWithVotes(context, data).Select(group => group.Sum(contender => contender.Merit.First));
         foreach (var sum in sums.Where(sum => NamesOne && sum > valid))
             errors.Add(
                 PollFields.Counts,
@@ -216,7 +216,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             >= context.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
 
     private Shortlist[] Shortlists(StepContext context, JsonElement data) =>
-        [.. Counted(context, data).Select(group => ShortlistOf(context, data, group))];
+        [.. ContendersWithVotes(context, data).Select(group => ShortlistOf(context, data, group))];
 
     private Shortlist ShortlistOf(StepContext context, JsonElement data, IGrouping<string, Contender> group)
     {
@@ -234,7 +234,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             [.. group.Where(contender => contender.Merit.First >= Needed(context, data, rule))];
     }
 
-    private IEnumerable<IGrouping<string, Contender>> Counted(StepContext context, JsonElement data)
+    private IEnumerable<IGrouping<string, Contender>> ContendersWithVotes(StepContext context, JsonElement data)
     {
         var votes = Value
             .GetValue(data, PollFields.Counts)
@@ -257,7 +257,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     private static int Needed(StepContext context, JsonElement data, string rule) =>
         context.Rule(rule).Threshold.Threshold.VotesNeeded(BaseOf(context, data, rule));
 
-    private Text WordsOf(StepContext context, JsonElement data, List<Contender> winners)
+    private Text DescribeResult(StepContext context, JsonElement data, List<Contender> winners)
     {
         if (Threshold is null)
             return new(
@@ -265,7 +265,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 "The poll is advisory, and the result is not announced at the meeting"
             );
         var needed = $"{Needed(context, data, Threshold)}/{BaseOf(context, data, Threshold)}";
-        var lower = Fallback is null
+        var fallbackNote = Fallback is null
             ? new Text("", "")
             : new(
                 $" (nếu không ai đạt thì cần {Needed(context, data, Fallback)} phiếu)",
@@ -276,7 +276,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             winners.Count == 0
                 ? new Text("Không ai đạt số phiếu quy định", "Nobody received enough votes")
                 : new($"Nhân sự được giới thiệu và số phiếu: {names}", $"Nominees and their votes: {names}");
-        return new($"Cần {needed} phiếu{lower.Vi}. {result.Vi}", $"{needed} votes needed{lower.En}. {result.En}");
+        return new($"Cần {needed} phiếu{fallbackNote.Vi}. {result.Vi}", $"{needed} votes needed{fallbackNote.En}. {result.En}");
     }
 
     private int?[] MembersIn(StepContext context) =>

@@ -14,14 +14,14 @@ public static class PollFields
     /// <summary>Each is at most the one before it.</summary>
     internal static readonly ImmutableArray<string> Totals = [Summoned, Present, Issued, Collected, Valid];
 
-    private static readonly ImmutableArray<Field> OfVote = Build(new VotingBody(VotingBody.FullCommittee, null));
+    private static readonly ImmutableArray<Field> VoteFields = Build(new VotingBody(VotingBody.FullCommittee, null));
 
     internal static readonly ImmutableArray<Field> All =
     [
-        Shared(MeetingDate),
-        Shared(Place),
-        Shared(Chair),
-        Shared(MinutesTaker),
+        VoteField(MeetingDate),
+        VoteField(Place),
+        VoteField(Chair),
+        VoteField(MinutesTaker),
         new(Summoned, FieldType.Number, new("Số người được triệu tập", "Invited"))
         {
             Required = true,
@@ -32,7 +32,7 @@ public static class PollFields
                 "Include any candidates who were invited."
             ),
         },
-        .. Totals.Skip(1).Select((id, before) => Shared(id) with { NotAfter = [new PathTerm(Totals[before])] }),
+        .. Totals.Skip(1).Select((id, before) => VoteField(id) with { NotAfter = [new PathTerm(Totals[before])] }),
         new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes per candidate"))
         {
             Required = true,
@@ -56,14 +56,14 @@ public static class PollFields
             ],
         },
         .. TieChoice.Fields,
-        Shared(MinutesKeptAt),
-        Shared(SecondPerson),
+        VoteField(MinutesKeptAt),
+        VoteField(SecondPerson),
         PaperConfirmation.Field,
     ];
 
     /// <summary>A conference of key cadres is not a body in the register, so any member may chair it.</summary>
-    private static Field Shared(string id) =>
-        OfVote.Single(field => field.Id == id) with
+    private static Field VoteField(string id) =>
+        VoteFields.Single(field => field.Id == id) with
         {
             OptionsFrom = null,
             ShownWhen = null,

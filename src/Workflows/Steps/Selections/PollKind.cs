@@ -105,7 +105,7 @@ internal static class PollKind
     {
         var mode = activity["mode"].Input;
         if (mode.Text is not (null or One or Each))
-            mode.Error($"Không có cách ghi phiếu “{mode.Text}”.", $"There is no mode “{mode.Text}”.");
+            mode.ReportError($"Không có cách ghi phiếu “{mode.Text}”.", $"There is no mode “{mode.Text}”.");
         var poll = new Poll(id, label, ContenderList.Read(activity))
         {
             Body = activity["body"].Input.IsNothing ? null : VotingBody.Read(activity),
@@ -116,6 +116,6 @@ internal static class PollKind
             SettlesHalves = activity["halves"].Input.Flag,
             EventDate = VoteSheetFields.MeetingDate,
         };
-        return StepReader.Human(activity, poll, Kind);
+        return StepReader.ReadHumanStep(activity, poll, Kind);
     }
 }

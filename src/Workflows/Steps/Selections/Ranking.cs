@@ -28,7 +28,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     public override bool HasPrivateRecord => true;
     public override Text? Act => new("Xác nhận bảng xếp hạng", "Confirm the ranking");
     public override ImmutableArray<RecordPath> Paths => RankingKind.ResultPaths;
-    internal override ImmutableArray<Field> OwnFields =>
+    internal override ImmutableArray<Field> KindFields =>
         [.. TieChoice.Fields.Select(tieField => tieField with { Private = true })];
 
     public override IEnumerable<Use> Uses =>
@@ -44,7 +44,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         ];
 
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        TieChoice.Ask(Fields, StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
+        TieChoice.AdaptFields(Fields, StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
 
     internal override JsonObject Example(StepContext context) =>
         TieChoice.Example(StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
@@ -105,18 +105,18 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         );
         return new(winners.Count > 0 ? Poll.Passed : Poll.Nobody, words)
         {
-            Record = Settled.Recorded(
+            Record = Settled.SerializeRecord(
                 new
                 {
                     candidates,
-                    passed = winners.Select(Recorded),
-                    reserve = qualified.Except(winners).Select(Recorded),
+                    passed = winners.Select(ToRecordRow),
+                    reserve = qualified.Except(winners).Select(ToRecordRow),
                     droppedOut = DroppedOut(context),
                 }
             ),
         };
 
-        static object Recorded(Contender contender) =>
+        static object ToRecordRow(Contender contender) =>
             new
             {
                 number = contender.Row + 1,
@@ -192,9 +192,9 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     private Shortlist[] Shortlists(StepContext context, Contender[] qualified)
     {
         var placed = DroppedOut(context).Length > 0 ? FromLastVisit(context, "passed.code").ToHashSet() : [];
-        return [.. qualified.GroupBy(contender => contender.Group.Id).Select(OfGroup)];
+        return [.. qualified.GroupBy(contender => contender.Group.Id).Select(ShortlistOf)];
 
-        Shortlist OfGroup(IGrouping<string, Contender> group)
+        Shortlist ShortlistOf(IGrouping<string, Contender> group)
         {
             var places = Candidates.PlacesOf(context, group.Key);
             var keeping = group.Where(contender => placed.Contains(contender.Code)).Take(places).ToArray();

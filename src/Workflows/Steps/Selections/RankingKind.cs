@@ -108,17 +108,17 @@ internal static class RankingKind
     private static Ranking Read(Source activity, string id, Text label)
     {
         var candidates = ContenderList.Read(activity);
-        var points = candidates.Column(activity["points"].Input);
+        var points = candidates.ReadColumnPath(activity["points"].Input);
         if (points is null)
-            activity["points"].Missing("Cột điểm", "Points");
+            activity["points"].ReportMissing("Cột điểm", "Points");
         var ranking = new Ranking(id, label, candidates, points ?? "")
         {
-            Bonus = candidates.Column(activity["bonus"].Input),
-            TieBreak = candidates.Column(activity["tieBreak"].Input),
+            Bonus = candidates.ReadColumnPath(activity["bonus"].Input),
+            TieBreak = candidates.ReadColumnPath(activity["tieBreak"].Input),
             Minimum = activity["minimum"].Input.Text,
-            Codes = candidates.Column(activity["codes"].Input),
+            Codes = candidates.ReadColumnPath(activity["codes"].Input),
             Without = activity["without"].Input.Term,
         };
-        return StepReader.Human(activity, ranking, Kind);
+        return StepReader.ReadHumanStep(activity, ranking, Kind);
     }
 }

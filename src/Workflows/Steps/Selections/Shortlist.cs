@@ -20,12 +20,12 @@ internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArr
 {
     public static Shortlist Compute(IEnumerable<Contender> qualified, int places)
     {
-        ImmutableArray<Contender> best = [.. qualified.OrderByDescending(contender => contender.Merit)];
-        if (best.Length <= places)
-            return new(best, [], 0);
-        var firstWithout = best[places].Merit;
-        ImmutableArray<Contender> certain = [.. best.TakeWhile(contender => contender.Merit != firstWithout)];
-        var left = places - certain.Length;
-        return new(certain, left == 0 ? [] : [.. best.Where(contender => contender.Merit == firstWithout)], left);
+        ImmutableArray<Contender> ranked = [.. qualified.OrderByDescending(contender => contender.Merit)];
+        if (ranked.Length <= places)
+            return new(ranked, [], 0);
+        var cutOffMerit = ranked[places].Merit;
+        ImmutableArray<Contender> certain = [.. ranked.TakeWhile(contender => contender.Merit != cutOffMerit)];
+        var placesLeft = places - certain.Length;
+        return new(certain, placesLeft == 0 ? [] : [.. ranked.Where(contender => contender.Merit == cutOffMerit)], placesLeft);
     }
 }

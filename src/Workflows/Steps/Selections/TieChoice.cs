@@ -18,7 +18,7 @@ internal static class TieChoice
         new(Reason, FieldType.LongText, new("Lý do chọn", "Reason for the selection")),
     ];
 
-    public static ImmutableArray<Field> Ask(ImmutableArray<Field> form, IEnumerable<Shortlist> lists)
+    public static ImmutableArray<Field> AdaptFields(ImmutableArray<Field> form, IEnumerable<Shortlist> lists)
     {
         ImmutableArray<FieldOption> tied =
         [

@@ -8,20 +8,20 @@ namespace Procedures.Steps;
 /// <summary>Fills in the form of a vote from the form of its sitting.</summary>
 /// <param name="context">the context of the vote step, with the sitting's form as its typed data</param>
 /// <param name="number">the item's number on the agenda</param>
-/// <param name="isBefore">the item is restricted: it has no number, and comes before the one with this number</param>
-internal sealed class AgendaItemForm(StepContext context, int number, bool isBefore = false)
+/// <param name="isRestricted">the item is restricted: it has no number, and comes before the one with this number</param>
+internal sealed class AgendaItemForm(StepContext context, int number, bool isRestricted = false)
 {
     private readonly SittingRoll roll = new(context.Typed);
 
     /// <summary>Fills in the day, the people with duties, and the number present.</summary>
-    public void FillHead(JsonObject form, Errors errors)
+    public void FillHeader(JsonObject form, Errors errors)
     {
-        foreach (var field in SittingFields.OfAllItems)
+        foreach (var field in SittingFields.FilledForAllItems)
             form.Remove(field);
         foreach (var field in (string[])[MeetingDate, Place, MinutesKeptAt, GradedFields.Tellers])
             form[field] = Value.GetValue(context.Typed, field).ToJson();
 
-        var inRoom = roll.PresentAt(number, isBefore);
+        var inRoom = roll.PresentAt(number, isRestricted);
         foreach (var duty in Recusal.Duties)
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
         // copy the confirmation only if no stand-in replaced the second person, because it says nothing about a
@@ -80,8 +80,8 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
         var field = context.Step.Field(duty)!;
         foreach (var person in Recusal.CandidatesFor(duty, context))
         {
-            var mayAsGuest = !roll.Lists(person) && field.OptionsFrom is null;
-            if (inRoom.Contains(person) || mayAsGuest)
+            var mayActAsGuest = !roll.Lists(person) && field.OptionsFrom is null;
+            if (inRoom.Contains(person) || mayActAsGuest)
                 return person;
         }
         errors.Add(

@@ -20,10 +20,10 @@ public static class SittingFields
     public const string Came = "came",
         Left = "left";
 
-    private const string Members = "committee-members";
+    private const string CommitteeMembersSource = "committee-members";
 
     /// <summary>The fields of a vote that the sitting fills in for all its items.</summary>
-    public static readonly ImmutableArray<string> OfAllItems =
+    public static readonly ImmutableArray<string> FilledForAllItems =
     [
         VoteSheetFields.MeetingDate,
         VoteSheetFields.Place,
@@ -61,7 +61,7 @@ public static class SittingFields
     /// Those of <see cref="Shared"/> that are valid for one entry only. If the meeting or a vote is entered again, it
     /// is confirmed anew.
     /// </summary>
-    internal static readonly ImmutableArray<string> OfConfirmation =
+    internal static readonly ImmutableArray<string> ConfirmationFields =
     [
         VoteSheetFields.SecondPerson,
         PaperConfirmation.Id,
@@ -99,14 +99,14 @@ public static class SittingFields
         ],
     };
 
-    internal static readonly ImmutableArray<Field> Added =
+    internal static readonly ImmutableArray<Field> ExtraFields =
     [
-        RollChangesField(Members),
-        StandInField(Members),
+        RollChangesField(CommitteeMembersSource),
+        StandInField(CommitteeMembersSource),
         new(GradedFields.Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
         {
             Help = new("Cần khi bỏ phiếu nhiều mức, như xếp loại", "Required for a graded ballot"),
-            Fields = [Field.RequiredMember(MeetingFields.Member, "Đồng chí", "Member", Members)],
+            Fields = [Field.RequiredMember(MeetingFields.Member, "Đồng chí", "Member", CommitteeMembersSource)],
         },
         new(
             NoObjection,
@@ -149,12 +149,12 @@ public static class SittingFields
         };
 
     /// <summary>A meeting's fields as a sitting asks them.</summary>
-    internal static ImmutableArray<Field> Adapt(ImmutableArray<Field> ofMeeting) =>
+    internal static ImmutableArray<Field> Adapt(ImmutableArray<Field> meetingFields) =>
         [
-            .. ofMeeting
+            .. meetingFields
                 .Where(field =>
                     field.Id is not (MeetingFields.InvitedElsewhere or MeetingFields.Lines or MeetingFields.EndedOn)
                 )
-                .Select(field => field.Id == MeetingFields.SecondPerson ? field with { OptionsFrom = Members } : field),
+                .Select(field => field.Id == MeetingFields.SecondPerson ? field with { OptionsFrom = CommitteeMembersSource } : field),
         ];
 }

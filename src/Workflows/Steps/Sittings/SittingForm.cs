@@ -9,7 +9,7 @@ namespace Procedures.Steps;
 internal static class SittingForm
 {
     /// <summary>The invitation and the result start with what the agenda says. Everybody is present until somebody is unticked.</summary>
-    public static JsonObject Prefill(Meeting meeting, StepContext context, JsonObject ofMeeting)
+    public static JsonObject Prefill(Meeting meeting, StepContext context, JsonObject prefill)
     {
         var agenda = new Sitting(context.Case, meeting).AgendaForm;
         var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.EarlierInvitation(meeting, context);
@@ -17,20 +17,20 @@ internal static class SittingForm
             if (
                 Value.GetValue(invitation, field).IsEmpty && Value.GetValue(agenda, field) is { IsEmpty: false } planned
             )
-                ofMeeting[field] = planned.ToJson();
+                prefill[field] = planned.ToJson();
 
-        if (ofMeeting.ContainsKey(MeetingFields.Roll))
-            ofMeeting[MeetingFields.MinutesTaker] ??= LikelyMinutesTaker(ofMeeting, context.By.Person);
-        return ofMeeting;
+        if (prefill.ContainsKey(MeetingFields.Roll))
+            prefill[MeetingFields.MinutesTaker] ??= LikelyMinutesTaker(prefill, context.By.Person);
+        return prefill;
     }
 
     /// <summary>Whoever enters the result takes the minutes. If that is the chair, the first other member who is expected does.</summary>
-    private static int? LikelyMinutesTaker(JsonObject ofMeeting, PersonId? entering)
+    private static int? LikelyMinutesTaker(JsonObject prefill, PersonId? enteredBy)
     {
-        var form = JsonSerializer.SerializeToElement(ofMeeting);
+        var form = JsonSerializer.SerializeToElement(prefill);
         var chair = Value.GetValue(form, MeetingFields.Chair).Whole;
-        if (entering?.Value != chair || entering is null)
-            return entering?.Value;
+        if (enteredBy?.Value != chair || enteredBy is null)
+            return enteredBy?.Value;
         return Value
             .GetValue(form, MeetingFields.Roll)
             .Items.OfType<ObjectValue>()
@@ -40,16 +40,16 @@ internal static class SittingForm
     }
 
     /// <summary>In an example nobody comes late or stands in, and nobody objects.</summary>
-    public static JsonObject Example(JsonObject ofMeeting)
+    public static JsonObject Example(JsonObject example)
     {
-        foreach (var field in SittingFields.Added)
-            ofMeeting[field.Id] = null;
-        ofMeeting[SittingFields.NoObjection] = true;
-        return ofMeeting;
+        foreach (var field in SittingFields.ExtraFields)
+            example[field.Id] = null;
+        example[SittingFields.NoObjection] = true;
+        return example;
     }
 
     /// <summary>The sitting is held when any item had its quorum. When no item came to a vote, the roll decides.</summary>
-    public static MeetingCount Counted(MeetingCount byRoll, StepContext context)
+    public static MeetingCount ApplyItemQuorums(MeetingCount byRoll, StepContext context)
     {
         ItemResult[] results = [.. (context.Case.Agenda ?? []).Select(item => item.Result).OfType<ItemResult>()];
         if (!results.Any(result => result.HadQuorum || result.Fate == ItemResult.NoQuorum))
@@ -79,7 +79,7 @@ internal static class SittingForm
     /// Returns the correction that gives a recorded meeting these items. Its form stays, and the caller adds the
     /// reason.
     /// </summary>
-    public static StepCorrected Corrected(
+    public static StepCorrected BuildCorrection(
         Sitting sitting,
         SentForm sent,
         ImmutableArray<AgendaItem> items,
@@ -157,6 +157,6 @@ internal static class SittingForm
                     }
             ),
         ]);
-        return Settled.Recorded(record);
+        return Settled.SerializeRecord(record);
     }
 }

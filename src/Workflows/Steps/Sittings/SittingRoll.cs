@@ -14,7 +14,7 @@ internal sealed class SittingRoll(JsonElement form)
             .Where(row => Value.TextAt(row, MeetingFields.State) == RollStates.Present)
             .Select(MemberIn);
 
-    private IEnumerable<PersonId> AtFirst => Attended.Except(Latecomers);
+    private IEnumerable<PersonId> PresentAtStart => Attended.Except(Latecomers);
 
     public IEnumerable<PersonId> Latecomers =>
         Changes.DistinctBy(change => change.Member).Where(change => change.Came).Select(change => change.Member);
@@ -36,14 +36,14 @@ internal sealed class SittingRoll(JsonElement form)
 
     public bool Lists(PersonId person) => Rows(MeetingFields.Roll).Any(row => MemberIn(row) == person);
 
-    /// <param name="isBefore">it is a restricted item, which was taken before the one with this number</param>
-    public HashSet<PersonId> PresentAt(int item, bool isBefore = false)
+    /// <param name="isRestricted">it is a restricted item, which was taken before the one with this number</param>
+    public HashSet<PersonId> PresentAt(int item, bool isRestricted = false)
     {
-        var present = AtFirst.ToHashSet();
+        var present = PresentAtStart.ToHashSet();
         // whoever left before the numbered item has stayed for the restricted one
         foreach (
             var change in Changes.Where(change =>
-                change.Before < item || change.Before == item && (change.Came || !isBefore)
+                change.Before < item || change.Before == item && (change.Came || !isRestricted)
             )
         )
             Apply(change, present);
@@ -65,9 +65,9 @@ internal sealed class SittingRoll(JsonElement form)
     public IEnumerable<MeetingRoll> Stages(MeetingRoll roll) =>
         from item in Changes.Select(change => change.Before).Prepend(0).Distinct()
         let away = Attended.Except(PresentAt(item)).ToHashSet()
-        select new MeetingRoll([.. roll.Rows.Select(row => away.Contains(row.Member.Person) ? Away(row) : row)]);
+        select new MeetingRoll([.. roll.Rows.Select(row => away.Contains(row.Member.Person) ? MarkAbsent(row) : row)]);
 
-    private static RollRow Away(RollRow row) =>
+    private static RollRow MarkAbsent(RollRow row) =>
         row with
         {
             State = RollStates.KnownOf(row.Member) ?? RollStates.Absent,
@@ -79,7 +79,7 @@ internal sealed class SittingRoll(JsonElement form)
     /// </param>
     public void Check(int? items, Errors errors)
     {
-        var present = (items is null ? AtFirst : Attended).ToHashSet();
+        var present = (items is null ? PresentAtStart : Attended).ToHashSet();
         foreach (var change in Changes)
         {
             var path = $"{SittingFields.RollChanges}[{change.Row}]";

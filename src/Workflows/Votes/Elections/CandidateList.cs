@@ -30,26 +30,26 @@ public sealed record CandidateList(
         var contenders = new List<(Candidate Who, int Supporters)>();
         foreach (var person in sheet.Proposed.Distinct())
             if (MayStand(person, electorate, rejected))
-                contenders.Add((electorate.Named(person), int.MaxValue));
+                contenders.Add((electorate.ToCandidate(person), int.MaxValue));
         foreach (
             var name in sheet.Floor.DistinctBy(name => name.Member).Where(name => !sheet.Proposed.Contains(name.Member))
         )
             if (RejectionOf(name, sheet, rules, electorate) is { } rejection)
                 rejected.Add(rejection);
             else if (MayStand(name.Member, electorate, rejected))
-                contenders.Add((electorate.Named(name.Member), name.Supporters ?? 0));
+                contenders.Add((electorate.ToCandidate(name.Member), name.Supporters ?? 0));
         foreach (var leaver in sheet.Withdrawn.Where(withdrawal => withdrawal.Allowed))
             if (contenders.RemoveAll(contender => contender.Who.Member == leaver.Member) > 0)
                 rejected.Add(
                     Reject(
-                        electorate.Named(leaver.Member),
+                        electorate.ToCandidate(leaver.Member),
                         who => $"{who} xin rút, đại hội đồng ý.",
                         who => $"{who} withdrew with the meeting’s approval."
                     )
                 );
 
-        int? most = rules.SurplusMax is { } cap ? sheet.Seats + cap.Allowed(sheet.Seats) : null;
-        var names = Shorten(contenders, sheet.Keep, most);
+        int? maxNames = rules.SurplusMax is { } cap ? sheet.Seats + cap.Allowed(sheet.Seats) : null;
+        var names = Shorten(contenders, sheet.Keep, maxNames);
         foreach (var (who, _) in contenders.Where(contender => names?.Contains(contender.Who) == false))
             rejected.Add(
                 Reject(
@@ -58,13 +58,13 @@ public sealed record CandidateList(
                     name => $"{name} was removed by the meeting because the list was too long."
                 )
             );
-        var all = Sort(contenders.Select(contender => contender.Who));
+        var accepted = Sort(contenders.Select(contender => contender.Who));
         var list = new CandidateList(
             sheet.Seats,
-            names is { } kept ? Sort(kept) : all,
+            names is { } kept ? Sort(kept) : accepted,
             rejected.ToImmutable(),
-            most,
-            all,
+            maxNames,
+            accepted,
             []
         );
         return list with
@@ -83,7 +83,7 @@ public sealed record CandidateList(
 
     private static bool MayStand(PersonId person, Electorate electorate, ImmutableArray<TurnedAway>.Builder rejected)
     {
-        if (electorate.Rejection(person) is not { } rejection)
+        if (electorate.RejectionOf(person) is not { } rejection)
             return true;
         rejected.Add(rejection);
         return false;
@@ -92,12 +92,12 @@ public sealed record CandidateList(
     /// <summary>Returns why a nomination from the floor is not put to the meeting at all; null if it is.</summary>
     private static TurnedAway? RejectionOf(FloorName name, ListSheet sheet, ListRules rules, Electorate electorate)
     {
-        var who = electorate.Named(name.Member);
+        var who = electorate.ToCandidate(name.Member);
         if (
             rules.BindsCommittee
             && new[] { name.Member, name.By ?? name.Member }
                 .Where(electorate.Committee.Contains)
-                .Select(electorate.Named)
+                .Select(electorate.ToCandidate)
                 .FirstOrDefault()
                 is { } bound
         )
@@ -134,10 +134,10 @@ public sealed record CandidateList(
     private static ImmutableArray<Candidate>? Shorten(
         List<(Candidate Who, int Supporters)> contenders,
         ImmutableArray<PersonId> keep,
-        int? most
+        int? maxNames
     )
     {
-        if (most is not { } length || contenders.Count <= length)
+        if (maxNames is not { } length || contenders.Count <= length)
             return [.. contenders.Select(contender => contender.Who)];
         if (
             contenders
@@ -205,14 +205,14 @@ public sealed record CandidateList(
     {
         for (var i = 0; i < board.Length; i++)
         {
-            var who = electorate.Named(board[i].Member);
+            var who = electorate.ToCandidate(board[i].Member);
             if (Names.Contains(who))
                 yield return new(
                     $"board[{i}].member",
                     $"{who.Name} có tên trong danh sách bầu cử nên không được kiểm phiếu.",
                     $"{who.Name} is a candidate and cannot count votes."
                 );
-            else if (!Eligibility.IsFitOnRoll(Purpose.Election, electorate.Find(who.Member), electorate.On))
+            else if (!Eligibility.IsEligibleByRoll(Purpose.Election, electorate.Find(who.Member), electorate.On))
                 yield return new(
                     $"board[{i}].member",
                     $"{who.Name} không phải đảng viên chính thức của {electorate.Organisation} ngày đó nên không được kiểm phiếu.",

@@ -90,7 +90,7 @@ public sealed record ElectionCourse
     public ImmutableArray<Candidate> NotElected => Rounds.IsEmpty ? [] : NotElectedIn(Rounds[^1]);
 
     /// <summary>A list was agreed to: the first one, or a reopened one for the seats that are left.</summary>
-    public ElectionCourse Listed(CandidateList list) =>
+    public ElectionCourse WithList(CandidateList list) =>
         this with
         {
             Seats = Rounds.IsEmpty ? list.Seats : Seats,
@@ -104,18 +104,18 @@ public sealed record ElectionCourse
         };
 
     /// <summary>The upcoming round was held and counted.</summary>
-    /// <param name="most">the number of rounds after which the election ends with seats unfilled; 0: the meeting
+    /// <param name="maxRounds">the number of rounds after which the election ends with seats unfilled; 0: the meeting
     /// decides</param>
-    public ElectionCourse Counted(
+    public ElectionCourse WithCountedRound(
         RoundCount count,
         int @base,
         Threshold threshold,
-        bool mostDecides = true,
-        int most = 0
+        bool mostVotesWinTie = true,
+        int maxRounds = 0
     )
     {
         var round = Next ?? throw new InvalidOperationException("there is no further round");
-        var held = new HeldRound(round, count, @base, round.Result(count, @base, threshold, mostDecides));
+        var held = new HeldRound(round, count, @base, round.Result(count, @base, threshold, mostVotesWinTie));
         var after = this with { Rounds = Rounds.Add(held) };
         if (after.Open == 0)
             return after with { Next = null, Stage = ElectionStage.Complete };
@@ -134,7 +134,7 @@ public sealed record ElectionCourse
                 Stage = round.Kind == RoundKind.Tie ? ElectionStage.Asks : ElectionStage.Ballot,
             };
         }
-        return most > 0 && after.Held >= most
+        return maxRounds > 0 && after.Held >= maxRounds
             ? after with
             {
                 Next = null,
@@ -148,7 +148,7 @@ public sealed record ElectionCourse
     }
 
     /// <summary>The upcoming round does not count; one of the same kind with the same names follows.</summary>
-    public ElectionCourse Voided(RoundCount count, int @base, string reason)
+    public ElectionCourse WithVoidedRound(RoundCount count, int @base, string reason)
     {
         var round = Next ?? throw new InvalidOperationException("there is no further round");
         return this with
@@ -163,14 +163,14 @@ public sealed record ElectionCourse
     /// Starts another vote for the seats that are left, with those who were not elected or with a new list. A tie round never gets a new
     /// list.
     /// </summary>
-    public ElectionCourse Again(bool newList) =>
+    public ElectionCourse VoteAgain(bool newList) =>
         this with
         {
             Stage = newList && Next?.Kind != RoundKind.Tie ? ElectionStage.List : ElectionStage.Ballot,
         };
 
     /// <summary>Seats are left and the meeting stops.</summary>
-    public ElectionCourse Stopped() => this with { Next = null, Stage = ElectionStage.Incomplete };
+    public ElectionCourse Stop() => this with { Next = null, Stage = ElectionStage.Incomplete };
 
     private static ImmutableArray<Candidate> NotElectedIn(HeldRound held) =>
         [.. held.Round.Names.Where(name => held.Result?.Elected.Any(count => count.Member == name.Member) != true)];

@@ -14,7 +14,7 @@ public static class ElectionWords
             ", ",
             elected.Select(member => string.Create(CultureInfo.InvariantCulture, $"{member.Name} {member.Votes}"))
         );
-        var needed = Needed(election, threshold);
+        var needed = DescribeVotesNeeded(election, threshold);
         var next = NextAction(election);
         return new(
             $"Trúng cử {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.Vi}){(next is null ? "" : $". {next.Vi}")}",
@@ -52,7 +52,7 @@ public static class ElectionWords
         }
     }
 
-    private static Text Needed(ElectionCourse election, RuleValue threshold)
+    private static Text DescribeVotesNeeded(ElectionCourse election, RuleValue threshold)
     {
         if (election.Rounds.LastOrDefault(held => held.Result is not null) is not { } last)
             return new("chưa có lần bầu nào được tính", "no valid rounds yet");

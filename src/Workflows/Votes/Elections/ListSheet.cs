@@ -81,7 +81,7 @@ public sealed record Electorate(
     /// <summary>
     /// Returns why a person may not stand here; null: the person may. Age and health are not checked.
     /// </summary>
-    public TurnedAway? Rejection(PersonId person)
+    public TurnedAway? RejectionOf(PersonId person)
     {
         var member = Find(person);
         string?[] found =
@@ -91,14 +91,14 @@ public sealed record Electorate(
             Posts.Contains(person) ? Causes.HoldsPost : null,
         ];
         string[] causes = [.. found.OfType<string>()];
-        if (causes.Length == 0 && Eligibility.IsFitOnRoll(Purpose.Election, member, On) && !Barred.Contains(person))
+        if (causes.Length == 0 && Eligibility.IsEligibleByRoll(Purpose.Election, member, On) && !Barred.Contains(person))
             return null;
-        var name = Named(person).Name;
+        var name = ToCandidate(person).Name;
         var why =
             causes.Length > 0 ? Causes.Sentence(name, Purpose.Election, causes, On, Organisation) : Causes.Barred(name);
         return new(person, name, why.Vi, why.En);
     }
 
-    public Candidate Named(PersonId person) =>
+    public Candidate ToCandidate(PersonId person) =>
         new(person, Find(person)?.Name ?? NameElsewhere(person) ?? $"({person})");
 }

@@ -114,23 +114,23 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
     /// Finds who is elected by a count that has no problems. Candidates with the needed votes fill the seats, most votes first. Those tied
     /// for the last seat stand again in a round of their own. In a tie round the most votes are enough. Age and seniority never decide.
     /// </summary>
-    /// <param name="mostDecides">whether the rules let the most votes win a tie round; otherwise the threshold applies as in every round</param>
-    public RoundResult Result(RoundCount count, int @base, Threshold threshold, bool mostDecides = true)
+    /// <param name="mostVotesWinTie">whether the rules let the most votes win a tie round; otherwise the threshold applies as in every round</param>
+    public RoundResult Result(RoundCount count, int @base, Threshold threshold, bool mostVotesWinTie = true)
     {
-        var needed = Kind == RoundKind.Tie && mostDecides ? 0 : threshold.VotesNeeded(@base);
+        var needed = Kind == RoundKind.Tie && mostVotesWinTie ? 0 : threshold.VotesNeeded(@base);
         var qualified = count
             .Names.Where(name => name.For >= needed)
             .OrderByDescending(name => name.For)
             .ToImmutableArray();
         if (qualified.Length <= Seats)
             return new(needed, qualified, []);
-        var last = qualified[Seats - 1].For;
-        if (qualified[Seats].For < last)
+        var lastSeatVotes = qualified[Seats - 1].For;
+        if (qualified[Seats].For < lastSeatVotes)
             return new(needed, qualified[..Seats], []);
         return new(
             needed,
-            [.. qualified.Where(name => name.For > last)],
-            [.. qualified.Where(name => name.For == last).Select(name => name.Member)]
+            [.. qualified.Where(name => name.For > lastSeatVotes)],
+            [.. qualified.Where(name => name.For == lastSeatVotes).Select(name => name.Member)]
         );
     }
 }

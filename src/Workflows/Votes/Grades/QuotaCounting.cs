@@ -48,7 +48,7 @@ public sealed record QuotaGroup(
 
     /// <summary>"Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)".</summary>
     /// <param name="grade">short names of the grade and of the next lower one</param>
-    public Text Words(Text grade, Text lower) =>
+    public Text Describe(Text grade, Text lower) =>
         new(
             $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {grade.Vi.LowerFirst()} ({Base} {Noun} từ {lower.Vi} trở lên)",
             $"Group {Name}: {Count} of {Plural.Format(Allowed, "place")} used for “{grade.En}” ({Base} rated "
@@ -104,26 +104,26 @@ public static class QuotaCounting
         int tieNeeded
     )
     {
-        var lower = grades.IndexOf(grade) + 1;
-        var all = rows.Select(row =>
-                row.TakesNoPlace && row.Grade == grade && lower < grades.Length
+        var nextLowerIndex = grades.IndexOf(grade) + 1;
+        var rowsByGroup = rows.Select(row =>
+                row.TakesNoPlace && row.Grade == grade && nextLowerIndex < grades.Length
                     ? row with
                     {
-                        Grade = grades[lower],
+                        Grade = grades[nextLowerIndex],
                     }
                     : row
             )
             .ToLookup(row => row.Group);
         string[] names =
         [
-            .. groups.Where(all.Contains),
-            .. all.Select(group => group.Key).Except(groups).Order(StringComparer.Ordinal),
+            .. groups.Where(rowsByGroup.Contains),
+            .. rowsByGroup.Select(group => group.Key).Except(groups).Order(StringComparer.Ordinal),
         ];
-        return cap.Together([.. names.Select(name => all[name].Count())])
+        return cap.MergeSmallGroups([.. names.Select(name => rowsByGroup[name].Count())])
             .Select(joined =>
             {
-                var group = joined.SelectMany(at => all[names[at]]).ToArray();
-                var counted = group.Count(row => grades.IndexOf(row.Grade) is >= 0 and var at && at <= lower);
+                var group = joined.SelectMany(at => rowsByGroup[names[at]]).ToArray();
+                var counted = group.Count(row => grades.IndexOf(row.Grade) is >= 0 and var at && at <= nextLowerIndex);
                 return CountGroup(
                     string.Join(" và ", joined.Select(at => names[at])),
                     counted,
@@ -145,33 +145,33 @@ public static class QuotaCounting
         int tieNeeded
     )
     {
-        var free = Math.Max(0, allowed - contenders.Count(row => row.Fixed));
-        QuotaRow[] open =
+        var freePlaces = Math.Max(0, allowed - contenders.Count(row => row.Fixed));
+        QuotaRow[] movableRows =
         [
             .. contenders.Where(row => !row.Fixed).Order(BestFirst).ThenBy(row => row.Key, StringComparer.Ordinal),
         ];
         var group = new QuotaGroup(name, @base, allowed, contenders.Length, [], [], 0);
-        if (open.Length <= free)
+        if (movableRows.Length <= freePlaces)
             return group;
-        if (free == 0 || BestFirst.Compare(open[free - 1], open[free]) != 0)
-            return group with { Over = Keys(open.Skip(free)) };
+        if (freePlaces == 0 || BestFirst.Compare(movableRows[freePlaces - 1], movableRows[freePlaces]) != 0)
+            return group with { Over = KeysLowestFirst(movableRows.Skip(freePlaces)) };
 
         // there is a tie across the last place
-        var firstWithoutPlace = open[free];
-        QuotaRow[] tied = [.. open.Where(row => BestFirst.Compare(row, firstWithoutPlace) == 0)],
-            behind = [.. open.Where(row => BestFirst.Compare(row, firstWithoutPlace) > 0)];
-        var places = free - open.Count(row => BestFirst.Compare(row, firstWithoutPlace) < 0);
+        var firstWithoutPlace = movableRows[freePlaces];
+        QuotaRow[] tied = [.. movableRows.Where(row => BestFirst.Compare(row, firstWithoutPlace) == 0)],
+            behind = [.. movableRows.Where(row => BestFirst.Compare(row, firstWithoutPlace) > 0)];
+        var places = freePlaces - movableRows.Count(row => BestFirst.Compare(row, firstWithoutPlace) < 0);
         if (tied.Any(row => row.TieFor is null))
-            return group with { Over = Keys(behind), Tied = [.. tied.Select(row => row.Key)], Places = places };
-        var chosen = Chosen(tied, places, tieNeeded);
-        return group with { Over = Keys(tied.Where(row => !chosen.Contains(row)).Concat(behind)) };
+            return group with { Over = KeysLowestFirst(behind), Tied = [.. tied.Select(row => row.Key)], Places = places };
+        var chosen = ChooseTieWinners(tied, places, tieNeeded);
+        return group with { Over = KeysLowestFirst(tied.Where(row => !chosen.Contains(row)).Concat(behind)) };
     }
 
     /// <summary>
     /// Chooses the rows with the most votes among those that have the needed votes. If rows are tied for the last place, none of them gets
     /// it.
     /// </summary>
-    private static HashSet<QuotaRow> Chosen(IEnumerable<QuotaRow> tied, int places, int needed)
+    private static HashSet<QuotaRow> ChooseTieWinners(IEnumerable<QuotaRow> tied, int places, int needed)
     {
         QuotaRow[] reached = [.. tied.Where(row => row.TieFor >= needed).OrderByDescending(row => row.TieFor)];
         return reached.Length <= places
@@ -179,7 +179,7 @@ public static class QuotaCounting
             : [.. reached.Take(places).Where(row => row.TieFor > reached[places].TieFor)];
     }
 
-    private static ImmutableArray<string> Keys(IEnumerable<QuotaRow> rows) =>
+    private static ImmutableArray<string> KeysLowestFirst(IEnumerable<QuotaRow> rows) =>
         [.. rows.Select(row => row.Key).Reverse()];
 
     /// <summary>By points, then by the exact share of votes.</summary>

@@ -265,7 +265,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         blocksEdits.ShouldBe(!@case.IsClosed);
 
         var key = SubjectKeys.Create(@case.Subject, Services.GetRequiredService<SettingStore>().SubjectKey);
-        var isKeptSingle = await database.AnyAsync(StepStatements.ReadingOpenSubject(@case.Procedure, key));
+        var isKeptSingle = await database.AnyAsync(StepStatements.BuildReadOpenSubjectCall(@case.Procedure, key));
         isKeptSingle.ShouldBe(@case is { IsClosed: false, Procedure: Leaving });
         var inOtherProcedure = new Statement("select 1 from open_subjects where subject_key = $1:bytes");
         (await database.AnyAsync(inOtherProcedure.With(Concealed.SubjectKey("transfer", key)))).ShouldBeFalse();

@@ -308,7 +308,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         var work = shared.Office.Get<SuggestedWork>();
         var unconfirmed = shared.Turn.Staff.ViewerOf(officer) with { HasUnconfirmedAccount = true };
 
-        var shown = await work.WaitingAsync(unconfirmed, null, Language.Vietnamese);
+        var shown = await work.ListAsync(unconfirmed, null, Language.Vietnamese);
 
         shown.Items.Select(suggestion => suggestion.Id).ShouldBe(ordinary);
         (await work.CountAsync(unconfirmed)).ShouldBe(ordinary.Length);

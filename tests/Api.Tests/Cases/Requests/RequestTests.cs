@@ -30,7 +30,7 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
             Host = await TimersHost.StartAsync(Monday);
             var allOff = GroupSwitches.AllOn with { Usual = UnitSwitch.Off };
             var board = RolloutSwitches.Untouched.With(Topic.Find("tasks"), allOff);
-            await Host.Get<IDatabase>().WriteAsync([board.Storing(), ReferenceDataCache.Invalidating()]);
+            await Host.Get<IDatabase>().WriteAsync([board.BuildStoreCall(), ReferenceDataCache.BuildInvalidateCall()]);
             await Host.Get<ReferenceDataCache>().RefreshAsync(default);
         }
 
@@ -243,7 +243,7 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
     [Theory, MemberData(nameof(Mistakes))]
     public async Task A_request_with_a_mistake_is_refused_at_its_field(string mistake, string path)
     {
-        var body = FormFields.Over(
+        var body = FormFields.Overlay(
             JsonSerializer.SerializeToElement(Usual, CaseJson.Options),
             JsonElement.Parse(mistake)
         );

@@ -35,7 +35,7 @@ public sealed class FlowchartTests(AHost host)
         Shipped.SelectMany(whole =>
         {
             var half = whole.Nodes.Keys.Order(StringComparer.Ordinal).Where((_, index) => index % 2 == 0);
-            return new[] { whole, whole.ForOutsiders(), whole.Showing([.. half]).ForOutsiders() };
+            return new[] { whole, whole.ForOutsiders(), whole.WithOnlyVisibleSteps([.. half]).ForOutsiders() };
         });
 
     [Fact]
@@ -76,10 +76,10 @@ public sealed class FlowchartTests(AHost host)
     }
 
     [Theory]
-    [InlineData(Flowchart.Narrow, "all")]
-    [InlineData(Flowchart.Narrow, "none")]
-    [InlineData(Flowchart.Wide, "all")]
-    [InlineData(Flowchart.Wide, "none")]
+    [InlineData(Flowchart.NarrowWidth, "all")]
+    [InlineData(Flowchart.NarrowWidth, "none")]
+    [InlineData(Flowchart.WideWidth, "all")]
+    [InlineData(Flowchart.WideWidth, "none")]
     public void Nothing_overlaps_or_is_cut_and_no_arrow_crosses_a_card_or_a_chip(int width, string unfolded)
     {
         foreach (var definition in ForEveryReader)
@@ -110,13 +110,13 @@ public sealed class FlowchartTests(AHost host)
     {
         var secret = Admission["political-review"];
         var outside = Flowchart.Build(Admission.ForOutsiders(), Context);
-        outside.Draw(Flowchart.Wide, Unfolding.All).Chips.ShouldNotContain(chip => chip.Target == secret.Id);
+        outside.Draw(Flowchart.WideWidth, Unfolding.All).Chips.ShouldNotContain(chip => chip.Target == secret.Id);
         ChipUnderResults(Flowchart.Build(Admission, Context)).ShouldBe("↳ 2 lối khác");
         ChipUnderResults(outside).ShouldStartWith("↩ Chưa rõ");
 
         static string ChipUnderResults(Flowchart chart)
         {
-            var diagram = chart.Draw(Flowchart.Wide, Unfolding.None);
+            var diagram = chart.Draw(Flowchart.WideWidth, Unfolding.None);
             var box = diagram.Cards.Single(card => card.Id == "verification-results").Box;
             return diagram.Chips.First(chip => chip.Box.X == box.X && chip.Box.Y > box.Y).Text;
         }
@@ -129,7 +129,7 @@ public sealed class FlowchartTests(AHost host)
         var jump = new Line("dossier-appraisal", "meet-again", "cell-committee-check");
         var chart = new Flowchart(Admission, Context, NoteOf, branch, jump);
 
-        var diagram = chart.Draw(Flowchart.Wide, Unfolding.None);
+        var diagram = chart.Draw(Flowchart.WideWidth, Unfolding.None);
 
         diagram.Arrows.Where(arrow => arrow.IsTaken).Select(arrow => arrow.Line).ShouldBe([branch]);
         diagram.Chips.Where(chip => chip.IsTaken).Select(chip => chip.Target).ShouldBe([jump.To, branch.To]);
@@ -141,7 +141,7 @@ public sealed class FlowchartTests(AHost host)
     [Fact]
     public void A_folded_parallel_branch_shows_where_it_goes_on()
     {
-        var chips = Flowchart.Build(Admission, Context).Draw(Flowchart.Wide, Unfolding.None).Chips;
+        var chips = Flowchart.Build(Admission, Context).Draw(Flowchart.WideWidth, Unfolding.None).Chips;
         chips.Select(chip => chip.Text).ShouldContain("↳ Đã đủ ý kiến: Hồ sơ đã đủ (11)");
     }
 
@@ -150,10 +150,10 @@ public sealed class FlowchartTests(AHost host)
     {
         var chart = Flowchart.Build(Admission, Context);
         var unfolding = new Unfolding("13-nonsense");
-        var chips = chart.Draw(Flowchart.Wide, unfolding).Chips;
+        var chips = chart.Draw(Flowchart.WideWidth, unfolding).Chips;
         chips.Single(chip => chip.Text == "− Thu gọn").Unfolding.ShouldBe(Unfolding.None);
         foreach (var chip in chips)
-            chart.Draw(Flowchart.Wide, chip.Unfolding ?? unfolding).Cards.ShouldContain(card => card.Id == chip.Target);
+            chart.Draw(Flowchart.WideWidth, chip.Unfolding ?? unfolding).Cards.ShouldContain(card => card.Id == chip.Target);
     }
 
     [Fact]
@@ -182,6 +182,6 @@ public sealed class FlowchartTests(AHost host)
     public void Every_kind_of_step_has_its_icon()
     {
         foreach (var kind in StepKinds.All)
-            IconFiles.Drawing(kind.Icon).ShouldNotBeNullOrEmpty(kind.TypeName);
+            IconFiles.ShapesOf(kind.Icon).ShouldNotBeNullOrEmpty(kind.TypeName);
     }
 }

@@ -99,7 +99,7 @@ public sealed class ShippedVersionTests : IAsyncDisposable
         var update = (await WaitingAsync()).ShouldNotBeNull();
         update.Cause.ShouldBe(UpdateCause.Replaced);
         var merge = await services!.GetRequiredService<WaitingUpdates>().MergeOfAsync(update, default);
-        var merged = merge.Result(_ => MergeSide.Update).Json;
+        var merged = merge.Merge(_ => MergeSide.Update).Json;
         ($"{merged["description"]}", $"{merged.Step("decide")["instructions"]}").ShouldBe(("Của đơn vị", "Bản 5"));
     }
 

@@ -87,7 +87,7 @@ public abstract class AdoptionTests : IAsyncLifetime
         var sheet = await SheetOfAsync(cases[1]);
         sheet.Campaign.ShouldBe(ofCommune);
         var counted = await host.Get<SheetStore>()
-            .OthersAsync(sheet, OrganisationDirectory.Everywhere, [cases[1]], new HashSet<(CaseId, int, int)>());
+            .ListCasesToCountAsync(sheet, OrganisationDirectory.Everywhere, [cases[1]], new HashSet<(CaseId, int, int)>());
         counted.Select(row => row.State.Id).ShouldBe(cases, ignoreOrder: true);
     }
 
@@ -217,11 +217,11 @@ public abstract class AdoptionTests : IAsyncLifetime
 
         (await PreviewAsync(planned)).CoveredBy.ShouldBe($"{ofProvince}");
         var refused = (await TryOpenAsync(RatingProcedures.Campaign, Commune)).ShouldBeOfType<RunResult.Refused>();
-        (refused.Refusal.Code, refused.Other).ShouldBe((CampaignRefusals.IsCovered, ofProvince));
+        (refused.Refusal.Code, refused.Other).ShouldBe((CampaignRefusals.CoveredCode, ofProvince));
         (await SuggestedAsync()).ShouldBeEmpty();
 
         async Task<IEnumerable<OrganisationId>> SuggestedAsync() =>
-            (await host.Get<SuggestionStore>().WaitingAsync(workflow.Id)).Select(suggestion => suggestion.Place);
+            (await host.Get<SuggestionStore>().ListWaitingAsync(workflow.Id)).Select(suggestion => suggestion.Place);
     }
 
     [Fact]
@@ -339,7 +339,7 @@ public abstract class AdoptionTests : IAsyncLifetime
         var campaigns = host.Get<CampaignStore>();
         var total = new Tally(host.Clock.Today);
         var stored = (await campaigns.ListForCaseAsync(campaign)).Single();
-        foreach (var tally in (await campaigns.TalliesAsync(stored, host.Clock.Today, opens: 0)).Values)
+        foreach (var tally in (await campaigns.TalliesAsync(stored, host.Clock.Today, procedureIndex: 0)).Values)
             total.Add(tally);
         return total;
     }

@@ -542,7 +542,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await campaign.LaunchAsync();
         List<string>? faults = null;
         // the rows are written, and their sums are not
-        watch.Arm(1, async () => faults = await SubCaseVerification.SumsAsync(host.Get<IStore>(), default));
+        watch.Arm(1, async () => faults = await SubCaseVerification.FindSumFaultsAsync(host.Get<IStore>(), default));
         await host.Get<CampaignLauncher>().RunAsync();
         faults.ShouldNotBeNull().ShouldBeEmpty();
     }

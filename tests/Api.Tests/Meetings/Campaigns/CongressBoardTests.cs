@@ -35,7 +35,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             .ShouldBe([$"{ACongressYear.FullMembersOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
 
         var sheet = (
-            await CampaignTableInput.SheetAsync(
+            await CampaignTableInput.FindSheetAsync(
                 await year.Campaign.ListAsync("all", officer),
                 host.Get<BulkCompletionQueries>(),
                 officer,
@@ -200,8 +200,8 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         var form = new Dictionary<string, StringValues>();
         foreach (var line in sheet.Lines)
         {
-            form[SheetForm.Name("version", line.Key)] = $"{line.Item!.Version}";
-            form[SheetForm.Name("take", line.Key)] = "true";
+            form[SheetForm.InputName("version", line.Key)] = $"{line.Item!.Version}";
+            form[SheetForm.InputName("take", line.Key)] = "true";
             foreach (var field in sheet.Own)
                 if (line.Field(field.Id)?.Value is { } value)
                     form[FieldPath.Name(SheetForm.Path(line, field.Id))] = FormJson.ToText(value);

@@ -122,7 +122,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await host.MoveToAsync("2027-05-24T08:00");
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
             await year.AdvanceToAsync(cell, "ratification-vote");
-        (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBe(
+        (await host.Get<MemberStore>().UnratifiedCongressDayAsync(DemoProvince.DelegatedCell)).ShouldBe(
             new DateOnly(2027, 5, 15),
             "they lead, and wait for the ratification"
         );
@@ -187,7 +187,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             new { signedOn = "2027-06-21", breachReason = "Ban thường vụ họp muộn" }
         );
         (await year.LateAsync("ratified"), (await year.Campaign.BoardAsync()).Total.Done).ShouldBe((1, 1));
-        (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBeNull();
+        (await host.Get<MemberStore>().UnratifiedCongressDayAsync(DemoProvince.DelegatedCell)).ShouldBeNull();
     }
 
     [Fact]

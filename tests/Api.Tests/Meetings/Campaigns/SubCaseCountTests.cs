@@ -35,23 +35,23 @@ public abstract class SubCaseCountTests(StoreUnderTest store)
         var counts = new SubCaseCount(campaign, "open");
         foreach (var row in planned)
             await store.Store.WriteAsync([
-                SubCaseStatements.PutOf(row),
+                SubCaseStatements.BuildPutCall(row),
                 SubCaseStatements.CountRows.With(campaign, "open", row.Row, row.Row),
             ]);
-        (await SubCaseVerification.SumsAsync(store.Store, default)).ShouldBeEmpty();
+        (await SubCaseVerification.FindSumFaultsAsync(store.Store, default)).ShouldBeEmpty();
 
         var after = planned.Select(Changed).ToArray();
         foreach (var (before, now) in planned.Zip(after))
             counts.Change(before, now);
         await store.Store.WriteAsync([
             .. counts.Calls,
-            .. after.Select(SubCaseStatements.PutOf),
+            .. after.Select(SubCaseStatements.BuildPutCall),
             .. after
                 .Where(row => row.State == SubCaseRow.Excluded)
                 .Select(row => SubCaseStatements.Exclude.With(campaign, "open", row.Row, row.Reason)),
         ]);
 
-        (await SubCaseVerification.SumsAsync(store.Store, default)).ShouldBeEmpty();
+        (await SubCaseVerification.FindSumFaultsAsync(store.Store, default)).ShouldBeEmpty();
         after.Select(row => row.State).Distinct().Count().ShouldBe(5);
 
         SubCaseRow Changed(SubCaseRow row) =>

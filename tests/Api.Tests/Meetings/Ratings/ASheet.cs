@@ -92,7 +92,7 @@ internal sealed class ASheet
     public async Task<SheetQuota> QuotaAsync()
     {
         var form = Form;
-        var filled = form.Filled();
+        var filled = form.ApplyTypedValues();
         return (
             await host.Get<BulkCompletionQueries>()
                 .QuotaAsync(viewer, filled, row => form.IsCompleted(filled.LineOf(row)), Language.Vietnamese)
@@ -101,7 +101,7 @@ internal sealed class ASheet
 
     /// <summary>"Đưa xuống mức dưới": whoever is over the quota.</summary>
     public void MoveDown(SheetQuota quota) =>
-        typed = Form.MovedDown(quota, quota.Groups.SelectMany(group => group.Over))
+        typed = Form.WithRowsMovedDown(quota, quota.Groups.SelectMany(group => group.Over))
             .ToDraft()
             .Deserialize<Dictionary<string, string?[]>>()!;
 
@@ -113,7 +113,7 @@ internal sealed class ASheet
         [
             .. view.Lines.SelectMany(line =>
                 line.Rows.Where(row => row.IsOpen && (only.Length == 0 || only.Contains(row.Key.Case)))
-                    .Select(row => form.Request(line, row))
+                    .Select(row => form.BuildRequest(line, row))
             ),
         ];
     }

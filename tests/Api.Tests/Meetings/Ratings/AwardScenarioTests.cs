@@ -102,7 +102,7 @@ public sealed class AwardScenarioTests
         Viewer Officer() => new ARatingYear(host, default).As(Roles.OrganisationOfficer, DemoProvince.Commune);
         async Task<string[]> SuggestedAsync() =>
             [
-                .. (await SuggestionTests.SuggestedBy(host).WaitingAsync(Officer(), null, Language.Vietnamese))
+                .. (await SuggestionTests.SuggestedBy(host).ListAsync(Officer(), null, Language.Vietnamese))
                     .Items.Where(item => item.Procedure == "Khen thưởng đảng viên")
                     .Select(item => item.Words),
             ];
@@ -116,7 +116,7 @@ public sealed class AwardScenarioTests
             );
             return
             [
-                .. (await lists.DueAsync(Officer(), new RatingQuery(2026), null, Language.Vietnamese))
+                .. (await lists.ListDueAwardsAsync(Officer(), new RatingQuery(2026), null, Language.Vietnamese))
                     .ShouldNotBeNull()
                     .Items.Select(due => (due.Name, due.Words)),
             ];

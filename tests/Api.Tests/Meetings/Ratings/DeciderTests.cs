@@ -72,7 +72,7 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
         ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(unrelatedOfficer)).May.Suspend).ShouldBe(
             (true, false)
         );
-        var then = PaperPrinter.AsOf(
+        var then = PaperPrinter.StateAfterEntry(
             (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, open.Id))!.Entries,
             int.MaxValue
         );

@@ -90,7 +90,7 @@ public sealed class StandbyTests : IAsyncLifetime
                     return number;
                 }),
             ["a step that finds its work done"] = _ => store.RunAsync(_ => Task.FromResult(true)),
-            ["an act that finds its work done"] = _ => store.ConfirmedAsync(() => Task.FromResult(true)),
+            ["an act that finds its work done"] = _ => store.RunConfirmedAsync(() => Task.FromResult(true)),
         };
         await WaitForStandbyAsync(database, "absent");
 

@@ -103,9 +103,9 @@ public sealed class FirstDayTests
             FromNextPeriod = fromNextPeriod,
             Pilots = [.. pilots.Select(SampleRegister.At)],
         };
-        var stored = firstDay.Beside(cache.Current.FirstDays.GetValueOrDefault(procedure));
+        var stored = firstDay.CombineWith(cache.Current.FirstDays.GetValueOrDefault(procedure));
         await host.Get<IDatabase>()
-            .WriteAsync([.. FirstDayStore.Setting(procedure, stored), ReferenceDataCache.Invalidating()]);
+            .WriteAsync([.. FirstDayStore.BuildSetCalls(procedure, stored), ReferenceDataCache.BuildInvalidateCall()]);
         await cache.RefreshAsync();
     }
 

@@ -24,7 +24,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     {
         await using var host = await NewInstallationAsync();
         var queries = Create<RolloutQueries>(host);
-        queries.Board(apart: [], Language.English).IsNew.ShouldBeTrue();
+        queries.GetTable(separateUnits: [], Language.English).IsNew.ShouldBeTrue();
 
         await ChangeAsync(host, InCommune("joining", RolloutStates.On) with { RestOff = true });
         await host.MoveToAsync("2026-04-15T08:00");
@@ -40,7 +40,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         working.Except(concerned).ShouldBeEmpty();
         (await ReadAsync(host, "select distinct procedure from cases", row => row.Text(0))).ShouldBe(["recognition"]);
         (await ReadAsync(host, Suggested, row => row.Organisation(0))).ShouldBeEmpty();
-        queries.Board(apart: [], Language.English).IsNew.ShouldBeFalse();
+        queries.GetTable(separateUnits: [], Language.English).IsNew.ShouldBeFalse();
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         await using var host = await NewInstallationAsync();
         var pilot = DemoProvince.CommuneWithoutStandingCommittee;
         var earlier = new FirstDay(host.Clock.Today) { Pilots = [pilot] };
-        await host.Get<IDatabase>().WriteAsync(FirstDayStore.Setting("thematic-meeting", earlier));
+        await host.Get<IDatabase>().WriteAsync(FirstDayStore.BuildSetCalls("thematic-meeting", earlier));
 
         await ChangeAsync(host, InCommune("meetings", RolloutStates.On) with { FromNextPeriod = false });
         await host.MoveToAsync("2026-01-06T08:00");
@@ -112,7 +112,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         var opened = await host.CasesAsync("thematic-meeting");
         var units = opened.Select(row => RolloutSwitches.UnitOf(row.Organisation, current.Directory, host.Clock.Today));
         units.Distinct().ShouldBe([Commune, pilot], ignoreOrder: true);
-        current.InUse.UnitsWithout("thematic-meeting", host.Clock.Today).ShouldBeEmpty();
+        current.InUse.UnitsNotUsing("thematic-meeting", host.Clock.Today).ShouldBeEmpty();
     }
 
     /// <summary>The demo's register, with no first day and an untouched switchboard.</summary>

@@ -29,7 +29,7 @@ public sealed class ListApprovalTests
             await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "decision");
         var clerk = rating.Campaign.As(Roles.Clerk, commune);
         var signer = rating.Campaign.As(Roles.CommitteeSecretary, commune);
-        await host.Get<IDatabase>().WriteAsync([SigningStore.Switching(commune, on: true)]);
+        await host.Get<IDatabase>().WriteAsync([SigningStore.BuildSwitchCall(commune, on: true)]);
         (await IssueOnSheetAsync()).ShouldBe(["paper-not-approved", "paper-not-approved"]);
 
         var list = (await host.Get<WaitingDocuments>().AssignedToAsync(clerk)).Single(document =>
@@ -71,7 +71,7 @@ public sealed class ListApprovalTests
             await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "decision");
         var clerk = rating.Campaign.As(Roles.Clerk, DemoProvince.Commune);
         await host.Get<IDatabase>()
-            .WriteAsync([SigningStore.Switching(DemoProvince.Commune, on: true, national: true)]);
+            .WriteAsync([SigningStore.BuildSwitchCall(DemoProvince.Commune, on: true, national: true)]);
         using var tool = new SigningTool();
         await File.AppendAllTextAsync(tool.RootsFile, $"\n{tool.Authority.Intermediate.ExportCertificatePem()}");
         var returns = ReturnsThatTrust(tool);

@@ -56,7 +56,7 @@ public sealed class TextComparisonTests
     {
         var words = Signed.Split(' ').Select(word => new PdfWord(word, IsCovered: word is "Số" or "120" or "THƯ"));
 
-        new TextComparison(Draft).With(words).ShouldHaveSingleItem().Removed.ShouldBe("120");
+        new TextComparison(Draft).CompareWith(words).ShouldHaveSingleItem().Removed.ShouldBe("120");
     }
 
     [Fact]
@@ -72,8 +72,8 @@ public sealed class TextComparisonTests
         var words = PdfWords.Read(PdfUpdate.PdfOf(draft)).Words;
 
         words.Count(word => word.Text == "TT").ShouldBeGreaterThan(1);
-        new TextComparison(draft).With(words).ShouldBeEmpty();
-        new TextComparison(changed).With(words).ShouldHaveSingleItem().Added.ShouldBe("77");
+        new TextComparison(draft).CompareWith(words).ShouldBeEmpty();
+        new TextComparison(changed).CompareWith(words).ShouldHaveSingleItem().Added.ShouldBe("77");
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class TextComparisonTests
 
         var differences =
             from printed in papers.Zip(pdfs)
-            from passage in new TextComparison(printed.First.Html).With(PdfWords.Read(printed.Second).Words)
+            from passage in new TextComparison(printed.First.Html).CompareWith(PdfWords.Read(printed.Second).Words)
             select $"{printed.First.Template}: {passage}";
         differences.ShouldBeEmpty();
 
@@ -120,7 +120,7 @@ public sealed class TextComparisonTests
     private static string[] Differences(string signed) =>
         [
             .. new TextComparison(Draft)
-                .With(signed.Split(' ').Select(word => new PdfWord(word)))
+                .CompareWith(signed.Split(' ').Select(word => new PdfWord(word)))
                 .Select(passage => $"{passage.Removed} → {passage.Added}"),
         ];
 }

@@ -115,7 +115,7 @@ public sealed class DaysTests
                 {
                     var line = string.Join(';', fields.Select(field => $"\"{field.Replace("\"", "\"\"")}\""));
                     var read = DelimitedFile
-                        .Records(new StringReader($"{line}\r\n{line}"), ';')
+                        .ReadRecords(new StringReader($"{line}\r\n{line}"), ';')
                         .Select(record => record.ToArray())
                         .ToList();
                     return read.Count == 2 && read.All(record => record.SequenceEqual(fields));

@@ -41,7 +41,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
             )
         )
             foreach (var (at, name) in names.Index())
-                sheet.Row(
+                sheet.WriteRow(
                     Samples.Directory.All.First(organisation => organisation.Name == "Chi bộ thôn 2").Code,
                     name,
                     new DateOnly(1980, 1, 20 + at),
@@ -132,11 +132,11 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                     Suspended: Has(8),
                     TransferPending: Has(16)
                 );
-                var (parsedState, parsedMarks, hasLeft) = MemberWords.State(MemberExport.StateWords(member))!;
+                var (parsedState, parsedMarks, hasLeft) = MemberWords.ParseStatus(MemberExport.DescribeState(member))!;
                 var listed = new ListedMember("Mẫu", null, [], State: parsedState, Marks: parsedMarks);
                 hasLeft.ShouldBeFalse();
                 listed
-                    .Follow(
+                    .ApplyTo(
                         member with
                         {
                             TemporaryHere = false,
@@ -148,7 +148,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                         member.Cell,
                         12
                     )
-                    .ShouldBe(member, MemberExport.StateWords(member));
+                    .ShouldBe(member, MemberExport.DescribeState(member));
             }
     }
 

@@ -14,5 +14,5 @@ public sealed class PostWordTests
     [InlineData("Bí thư Đảng ủy Văn phòng Tỉnh ủy", Roles.CommitteeSecretary, PostLevel.Committee)]
     [InlineData("Bí thư chi bộ Ban Tổ chức Tỉnh ủy", Roles.CellSecretary, PostLevel.Cell)]
     public void A_post_is_read_with_its_level(string text, string role, PostLevel level) =>
-        MemberWords.Post(text, Roles.Shipped).ShouldBe((role, level));
+        MemberWords.ParsePost(text, Roles.Shipped).ShouldBe((role, level));
 }

@@ -53,7 +53,7 @@ public sealed class SheetWriterTests : IDisposable
         Write(to =>
         {
             using var writer = new SheetWriter(to, "A/B: [Mẫu]", [new("Tên")]);
-            writer.Row(text);
+            writer.WriteRow(text);
         });
         new XlsxFile(Path).Rows(0).Select(row => row[0].Text).Last().ShouldBe(text);
         using var zip = ZipFile.OpenRead(Path);
@@ -89,7 +89,7 @@ public sealed class SheetWriterTests : IDisposable
         using var file = new MemoryStream();
         using (var book = new Workbook(file))
         {
-            var share = book.NumberOf(
+            var share = book.StyleIndexOf(
                 new()
                 {
                     Format = "#,##0.00",
@@ -105,7 +105,7 @@ public sealed class SheetWriterTests : IDisposable
             form.BeginRow(height: 30);
             form.Cell(0, default, share);
             form.Merge(0, 1);
-            form.Formula(2, "IF(1<2,1/4,\"\")", (decimal?)0.25m, share);
+            form.WriteFormula(2, "IF(1<2,1/4,\"\")", (decimal?)0.25m, share);
         }
 
         using var package = SpreadsheetDocument.Open(new MemoryStream(file.ToArray()), isEditable: false);
@@ -125,7 +125,7 @@ public sealed class SheetWriterTests : IDisposable
         Write(to =>
         {
             using var writer = new SheetWriter(to, "Mẫu", [new("Tên")], "Tiêu đề", "");
-            writer.Row("An");
+            writer.WriteRow("An");
         });
 
         using var zip = ZipFile.OpenRead(Path);
@@ -141,7 +141,7 @@ public sealed class SheetWriterTests : IDisposable
         Write(to =>
         {
             using var writer = new SheetWriter(to, "Danh sách 🌸", [new("Họ và tên")]);
-            writer.Row(Name);
+            writer.WriteRow(Name);
         });
         new XlsxFile(Path).Rows(0).Last()[0].Text.ShouldBe(Name);
     }
@@ -162,7 +162,7 @@ public sealed class SheetWriterTests : IDisposable
                 Write(to =>
                 {
                     using var writer = new SheetWriter(to, "Mẫu", [.. texts.Select(_ => new SheetColumn("Tên"))]);
-                    writer.Row([.. texts.Select(text => (SheetValue)text)]);
+                    writer.WriteRow([.. texts.Select(text => (SheetValue)text)]);
                 });
                 var row = new XlsxFile(Path).Rows(0).Last();
                 return texts.Index().All(text => row[text.Index].Text.Trim() == text.Item);
@@ -203,7 +203,7 @@ public sealed class SheetWriterTests : IDisposable
                 "Tính đến ngày 17/12/2026"
             );
             foreach (var known in new[] { year, month, day })
-                writer.Row("52.202.001", "Mẫu", known);
+                writer.WriteRow("52.202.001", "Mẫu", known);
         });
         var read = ListFiles.Open(Path, "", ListKind.Members, Samples.Context());
         read.Head.AsOf.ShouldBe(new DateOnly(2026, 12, 17));
@@ -221,7 +221,7 @@ public sealed class SheetWriterTests : IDisposable
                 "Mẫu",
                 [new("Lúc"), new("Tỷ lệ (%)"), new("Không có ai"), new("Ngày")]
             );
-            writer.Row(at, SheetValue.Share(1465, 1576), SheetValue.Share(0, 0), (DateOnly?)new DateOnly(2026, 12, 17));
+            writer.WriteRow(at, SheetValue.Share(1465, 1576), SheetValue.Share(0, 0), (DateOnly?)new DateOnly(2026, 12, 17));
         });
         var row = new XlsxFile(Path).Rows(0).Last();
         (row[0].Kind, row[0].Number).ShouldBe((CellKind.Day, 46_373.34375));

@@ -24,7 +24,7 @@ public sealed class ReelectionTests
             Organisation = cell,
         };
 
-        var after = tree.With(election.Change(TreeContext.Create(tree, Instant.StartOf(congress))));
+        var after = tree.With(election.ComputeChange(TreeContext.Create(tree, Instant.StartOf(congress))));
 
         after.Committee(cell, new(2027, 7, 1)).ShouldHaveSingleItem().Person.ShouldBe(seat.Person);
     }

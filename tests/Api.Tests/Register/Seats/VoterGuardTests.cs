@@ -166,7 +166,7 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
         var (database, now, before) = (host.Get<IDatabase>(), host.Get<CaseClock>().Now, Today.AddDays(-5));
         async Task<MemberRecord[]> RollAsync()
         {
-            var (query, members) = DaysBeforeRegister.Roll(cell.Id, before);
+            var (query, members) = DaysBeforeRegister.BuildRollQuery(cell.Id, before);
             await database.Reader(default)([query]);
             return [.. members().Select(member => member.Record)];
         }
@@ -248,7 +248,7 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
                 Correct(record with { VotingFrom = beforeRegister.AddDays(1) }),
                 Correct(record with { OfficialDate = beforeRegister.AddDays(1) }),
                 new MoveMember(person, new(OtherCell), Day(), Paper),
-                new EndMember(person, MemberActs.Exits[random.Next(MemberActs.Exits.Length)], Day(), Paper),
+                new EndMember(person, MemberActs.ExitStates[random.Next(MemberActs.ExitStates.Length)], Day(), Paper),
                 new RemoveMember(person, SameAs: duplicate, Reason),
                 new AddMember(record with { Id = default, MemberNumber = null }, Day(), Another: true),
             ],

@@ -18,17 +18,17 @@ public sealed class LeaseTests
         for (var round = 0; round < 5; round++)
         {
             host.Time.Advance(TimeSpan.FromSeconds(20));
-            (await lease.HoldsAsync(mails[0].Id)).ShouldBeTrue();
+            (await lease.IsStillHeldAsync(mails[0].Id)).ShouldBeTrue();
             (await outbox.ClaimAsync(1)).ShouldBeEmpty();
         }
         await lease.DisposeAsync();
         host.Time.Advance(TimeSpan.FromSeconds(30));
         var reclaimed = (await outbox.ClaimAsync(1)).ShouldHaveSingleItem();
 
-        await outbox.ReleaseAsync(mails, lease, why: null);
+        await outbox.ReleaseAsync(mails, lease, answer: null);
         (await outbox.ClaimAsync(1)).ShouldBeEmpty("the late host gives back only what it still has");
-        await outbox.AcceptedAsync(reclaimed.Id, "<1@demo.example>", "250 OK");
-        await outbox.BouncedAsync(mails[0].Id, "550 No");
+        await outbox.MarkAcceptedAsync(reclaimed.Id, "<1@demo.example>", "250 OK");
+        await outbox.MarkBouncedAsync(mails[0].Id, "550 No");
         var stored = await outbox.FindAsync(ReadScope.ForSystem, reclaimed.Id);
         stored!.State.ShouldBe("accepted");
     }

@@ -185,7 +185,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
                 $"urgent/{Guid.NewGuid()}",
                 MailKinds.Restricted,
                 null,
-                NeedToKnow.From,
+                NeedToKnow.LowestRestrictedClass,
                 TimersHost.Officer.Person!.Value,
                 TimersHost.Officer.Name,
                 MailJson.Write(new RestrictedMail(host.Clock.Today, 1)),

@@ -34,7 +34,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
         await using var host = await SendingHost.StartAsync(server.Settings());
         var administrator = await host.AsAsync(host.UserWith("administrator"));
 
-        await QueueAsync(host, NeedToKnow.From);
+        await QueueAsync(host, NeedToKnow.LowestRestrictedClass);
         await Eventually.TrueAsync(async () => (await host.Get<MailServerStore>().ReadAsync()).Fault is not null);
         (await administrator.GetAsync("/api/outbox/server").JsonAsync())
             .GetProperty("fault")
@@ -54,7 +54,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
             new(server.Settings()) { ["Database:Postgres"] = database }
         );
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        foreach (var @class in new[] { Confidentiality.B, Confidentiality.B, Confidentiality.B, NeedToKnow.From })
+        foreach (var @class in new[] { Confidentiality.B, Confidentiality.B, Confidentiality.B, NeedToKnow.LowestRestrictedClass })
             await QueueAsync(host, @class);
         await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
         var newestFirst = (await host.Get<Outbox>().ListAsync(ReadScope.ForSystem, "bounced")).Items;

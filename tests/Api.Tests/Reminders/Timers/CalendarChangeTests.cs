@@ -153,7 +153,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
             .OfType<DeadlineChanged>()
             .Last()
             .Reason.ShouldBe("Lịch làm việc: bỏ dòng ngày 10/01/2026");
-        var done = (await commands.ChangeAsync(change!.Id, Language.Vietnamese))!;
+        var done = (await commands.FindChangeAsync(change!.Id, Language.Vietnamese))!;
         (done.Done, done.Total, done.Recounted).ShouldBe((true, 1, 1));
         (await recounts.RunAsync()).ShouldBe(0);
         (await RecountedAsync(host, @case)).ShouldBe(1);
@@ -328,13 +328,13 @@ public sealed class SqliteCalendarChangeTests(SharedScenes scenes) : CalendarCha
         );
 
         var fault = await Record.ExceptionAsync(() => host.Get<Recounts>().RunAsync());
-        (await calendar.ChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeFalse();
+        (await calendar.FindChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeFalse();
         fault.ShouldNotBeNull().Message.ShouldContain(@case.Id.ToString());
 
         steps.IsOn = false;
         await host.Get<Recounts>().RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Moved);
-        (await calendar.ChangeAsync(change.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
+        (await calendar.FindChangeAsync(change.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
     }
 
     [Fact]
@@ -424,6 +424,6 @@ public sealed class PostgresCalendarChangeTests(SharedScenes scenes, PostgresSer
         await host.Get<Recounts>().RunAsync();
         foreach (var @case in cases)
             (await RecountedAsync(host, @case)).ShouldBe(1);
-        (await host.Get<CalendarCommands>().ChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
+        (await host.Get<CalendarCommands>().FindChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
     }
 }

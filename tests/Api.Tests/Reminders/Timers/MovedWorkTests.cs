@@ -147,7 +147,7 @@ public abstract class MovedWorkTests
                     Roles.CellSecretary,
                     new DateOnly(2026, 1, 8)
                 ),
-                ReferenceDataCache.Invalidating(),
+                ReferenceDataCache.BuildInvalidateCall(),
             ]);
         await host.MoveToAsync("2026-01-08T08:00");
 
@@ -188,7 +188,7 @@ public abstract class MovedWorkTests
         await using var host = await StartAsync();
         var @case = await OpenVariantAsync(host, "\"fields\": [],", """ "together": { "sheet": "looks" }, """);
         var sheet = @case.WorkItems.Values.Single().Together!.Key;
-        await host.Get<SheetDraftStore>().SaveAsync(Secretary.Person!.Value, sheet, Typed, seen: null);
+        await host.Get<SheetDraftStore>().SaveAsync(Secretary.Person!.Value, sheet, Typed, expectedVersion: null);
         await host.MoveToAsync("2026-01-05T09:00");
 
         await EndPostAsync(host, new(2026, 1, 5));
@@ -251,7 +251,7 @@ public abstract class MovedWorkTests
         ).ShouldBeOfType<RunResult.Done>();
 
     private static Task EndPostAsync(TimersHost host, DateOnly last) =>
-        host.Get<IStore>().WriteAsync([EndPost.With(Secretary.Person, last), ReferenceDataCache.Invalidating()]);
+        host.Get<IStore>().WriteAsync([EndPost.With(Secretary.Person, last), ReferenceDataCache.BuildInvalidateCall()]);
 
     private static async Task<List<string>> MailsAsync(TimersHost host, Actor to, string since)
     {

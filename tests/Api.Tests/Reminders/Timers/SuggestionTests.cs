@@ -166,7 +166,7 @@ public abstract class SuggestionTests
         string procedure = "Khen thưởng đảng viên"
     ) =>
         [
-            .. (await suggestions.WaitingAsync(viewer, null, Language.Vietnamese)).Items.Where(item =>
+            .. (await suggestions.ListAsync(viewer, null, Language.Vietnamese)).Items.Where(item =>
                 item.Procedure == procedure
             ),
         ];

@@ -122,7 +122,7 @@ internal sealed class ABusyYear(Installation office)
         );
         await office.Store.WriteAsync([
             seatTwo.With(cell.Id, Bodies.CellCommittee, Today.AddDays(-30)),
-            ReferenceDataCache.Invalidating(),
+            ReferenceDataCache.BuildInvalidateCall(),
         ]);
         await office.Get<ReferenceDataCache>().RefreshAsync();
     }
@@ -247,7 +247,7 @@ internal sealed class ABusyYear(Installation office)
         params MilestoneDay[] milestones
     ) =>
         office.Store.WriteAsync([
-            SubCaseStatements.PutOf(
+            SubCaseStatements.BuildPutCall(
                 new SubCaseRow
                 {
                     Parent = campaign.Case,

@@ -68,7 +68,7 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     public async Task The_members_of_the_parts_add_up_whatever_they_are_split_by()
     {
         await using var office = await installations.WithMembersAsync();
-        foreach (var split in FigureSplit.Ways)
+        foreach (var split in FigureSplit.Dimensions)
         {
             var parts = (await BoardAsync(office, by: split)).Parts;
             (parts.Sum(part => part.Members), parts.Sum(part => part.Admitted)).ShouldBe((40, 4), split);

@@ -126,7 +126,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         (await commands.ReopenAsync(office.Administrator, root, Year, "")).ShouldNotBeNull().Code.ShouldBe("required");
         (await commands.ReopenAsync(office.Administrator, root, Year, "Thiếu một người")).ShouldBeNull();
         (await commands.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldBeNull();
-        (await office.Get<FigureLockStore>().BelowAsync(root, Year)).ShouldBe((1, 2));
+        (await office.Get<FigureLockStore>().CountLockedBelowAsync(root, Year)).ShouldBe((1, 2));
     }
 
     [Fact]

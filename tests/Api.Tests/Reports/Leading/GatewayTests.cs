@@ -149,7 +149,7 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
         await host.Get<IDatabase>()
             .WriteAsync([new Statement($"update persons set email = null where id = {secretary.Person}").With()]);
         await host.Get<IDatabase>()
-            .WriteAsync([MailChoiceStore.Setting(secretary.Person, new(MailRhythm.Daily, "+84900000001"))]);
+            .WriteAsync([MailChoiceStore.BuildSetCall(secretary.Person, new(MailRhythm.Daily, "+84900000001"))]);
         await host.OpenCeremonyAsync(new(2026, 1, 5));
         await host.MoveToAsync("2026-01-30T08:00");
         return host;

@@ -140,7 +140,7 @@ public sealed class NeglectTests : IAsyncLifetime
         var definition = host.Get<ReferenceDataCache>().Current.Definitions.Latest(procedure)!;
         var every = definition.Start.Openings[0].Every!;
         var months = Enumerable.Range(-1, 24).Select(DemoProvince.Start.AddMonths);
-        var period = months.Select(every.InCalendar).First(period => period!.Id == periodId)!;
+        var period = months.Select(every.CalendarPeriodOn).First(period => period!.Id == periodId)!;
         return every.Unit == Recurrence.Month
             ? $"họp (từ )?{period.Name.Vi}"
             : $"Bỏ lỡ “{definition.Name.Vi}” {period.Name.Vi}";

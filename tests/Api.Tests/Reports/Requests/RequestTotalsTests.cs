@@ -216,7 +216,7 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
 
         var late = (await BoardAsync(host, own.Id)).ToRemind;
         var letters = await host.Get<CampaignReminders>().PreviewAsync(officer, own.Id, null, late, default);
-        var table = await host.Get<UnitQueries>().TableAsync(officer, Cell.Value, RequestLoad.InYear, default);
+        var table = await host.Get<UnitQueries>().TableAsync(officer, Cell.Value, RequestLoad.YearFigureId, default);
         var ofYear = await host.Get<RequestBoards>()
             .TotalsAsync(officer, DemoProvince.Commune, FigurePeriod.Year(2027), default);
 

@@ -123,7 +123,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
         {
             var members = await store
                 .Get<NameSearchStore>()
-                .FindAsync(ReadScope.ForSystem, "Kru", places: null, most: 5);
+                .FindAsync(ReadScope.ForSystem, "Kru", places: null, maxResults: 5);
             members.ShouldHaveSingleItem().Name.ShouldBe("Y-Krŭng Mẫu");
             var cases = await store
                 .Get<CaseStore>()

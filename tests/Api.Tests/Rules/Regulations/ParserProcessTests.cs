@@ -13,7 +13,7 @@ public sealed class ParserProcessTests
     [Fact]
     public async Task A_file_is_read_within_the_limits_and_cannot_be_read_beyond_either()
     {
-        var usual = ParserLimits.Usual;
+        var usual = ParserLimits.Default;
 
         (await ParserProcess.RunAsync(Long, usual, default)).Answer.ShouldNotBeNull().Pages.Count.ShouldBe(1);
         foreach (var limits in new[] { usual with { Time = TimeSpan.Zero }, usual with { HeapBytes = 24 << 20 } })
@@ -36,13 +36,13 @@ public sealed class ParserProcessTests
     [Fact]
     public Task A_process_that_cannot_start_is_not_blamed_on_the_file() =>
         Should.ThrowAsync<InvalidOperationException>(() =>
-            ParserProcess.RunAsync(Long, ParserLimits.Usual with { HeapBytes = 1 }, default)
+            ParserProcess.RunAsync(Long, ParserLimits.Default with { HeapBytes = 1 }, default)
         );
 
     [Fact]
     public void The_process_gets_none_of_the_hosts_variables()
     {
-        var variables = ParserProcess.StartInfo(ParserLimits.Usual).Environment.Keys;
+        var variables = ParserProcess.StartInfo(ParserLimits.Default).Environment.Keys;
 
         variables
             .Where(name => !name.StartsWith("DOTNET_", StringComparison.Ordinal))
@@ -52,8 +52,8 @@ public sealed class ParserProcessTests
     [Fact]
     public async Task The_process_ends_without_an_answer_when_its_host_is_gone()
     {
-        using var process = Process.Start(ParserProcess.StartInfo(ParserLimits.Usual))!;
-        await process.StandardInput.BaseStream.WriteAsync(ParserCommand.RequestOf(Long));
+        using var process = Process.Start(ParserProcess.StartInfo(ParserLimits.Default))!;
+        await process.StandardInput.BaseStream.WriteAsync(ParserCommand.SerializeJob(Long));
 
         process.StandardInput.Close();
 

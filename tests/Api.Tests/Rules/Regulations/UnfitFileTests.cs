@@ -58,7 +58,7 @@ public sealed class UnfitFileTests(AHost host)
 
         var states = (await regulations.AllAsync(default)).ToDictionary(text => text.Id, text => text.State);
         (states[sound], states[secret], states[damaged]).ShouldBe(("ready", "secret", "unreadable"));
-        (await host.Get<FileStore>().OfRegisterAsync(secret)).ShouldBeNull();
+        (await host.Get<FileStore>().FindRegisterFileAsync(secret)).ShouldBeNull();
         var withClauses = $"select count(*) from regulations where id = '{secret}' and clauses is not null";
         (await FaultHost.CountAsync(host.Get<IStore>(), withClauses)).ShouldBe(0);
         UploadedEdition
@@ -129,7 +129,7 @@ public sealed class UnfitFileTests(AHost host)
         var marking = new Statement("update regulations set state = $2:text, clauses = '[]' where id = $1:text");
         await services
             .GetRequiredService<IDatabase>()
-            .WriteAsync([RegulationStore.Adding(regulation), marking.With(id, state)]);
+            .WriteAsync([RegulationStore.BuildAddCall(regulation), marking.With(id, state)]);
         return id;
     }
 

@@ -29,7 +29,7 @@ public sealed class WordTextTests
                 "khoản 1 Điều 12: Văn thư ghi sổ trong 5 ngày.",
                 "Điều 13: Quy định này chỉ dùng để thử chương trình.",
             ]);
-        text.Cited("Điều 1, khoản 2, điểm b").ShouldBe([6]);
+        text.FindCited("Điều 1, khoản 2, điểm b").ShouldBe([6]);
     }
 
     [Theory]

@@ -17,7 +17,7 @@ public sealed class ClockTargetTests
     [InlineData(null, "2026-01-31", "2026-01-31T08:00")]
     public void A_period_or_a_day_says_where_the_clock_goes(string? advance, string? to, string expected) =>
         ClockEndpoints
-            .Target(advance, to, Now)
+            .ParseTarget(advance, to, Now)
             .ShouldBe(
                 Instant.From(
                     new DateTimeOffset(
@@ -37,5 +37,5 @@ public sealed class ClockTargetTests
     [InlineData("P1D", "2027-01-05")]
     [InlineData(null, "someday")]
     public void An_invalid_clock_target_is_refused(string? advance, string? to) =>
-        ClockEndpoints.Target(advance, to, Now).ShouldBeNull();
+        ClockEndpoints.ParseTarget(advance, to, Now).ShouldBeNull();
 }

@@ -162,7 +162,7 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
         var lists = host.Host.Get<RatingLists>();
         Task<(Page<DueAwardView>? Page, int Commands)> ReadAsync(int? unit) =>
             host.Counted.OfAsync(() =>
-                lists.DueAsync(province, new RatingQuery(2025, Unit: unit), null, Language.Vietnamese)
+                lists.ListDueAwardsAsync(province, new RatingQuery(2025, Unit: unit), null, Language.Vietnamese)
             );
         // the year is counted once for everybody
         var all = (await ReadAsync(null)).Page.ShouldNotBeNull().Items;

@@ -122,7 +122,7 @@ public sealed class WrongParameterTests(LivedInHost host)
             var viewer = Viewer.Create("", person, "", "", directory, host.Get<CaseClock>().Today);
             var read = new ListFilter(filter);
             (await list.OpenAsync(viewer, read, Language.English, default)).ShouldNotBeNull(list.Id);
-            foreach (var name in read.Asked.Except([.. FreeValues, "was"]).Append("misspelt"))
+            foreach (var name in read.ReadNames.Except([.. FreeValues, "was"]).Append("misspelt"))
             {
                 var wrong = new Dictionary<string, string?>(filter) { [name] = WrongText };
                 using var answer = await client.PostAsJsonAsync(

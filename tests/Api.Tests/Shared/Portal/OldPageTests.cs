@@ -95,7 +95,7 @@ public sealed class OldPageTests(AHost host)
 
         var unguarded =
             from route in ServedRoute.Of(host.Factory.Services)
-            where route.Methods.Contains("POST") && !RepeatedForms.Guards(route.Endpoint)
+            where route.Methods.Contains("POST") && !RepeatedForms.IsGuarded(route.Endpoint)
             where !ofPrograms.Any(prefix => route.Pattern.StartsWith(prefix, StringComparison.Ordinal))
             select route.Pattern;
 

@@ -69,7 +69,7 @@ public sealed class RegulationClauseTests
 
     [Fact]
     public void Every_rule_that_a_row_names_exists() =>
-        Rows.Select(row => row.Rule).OfType<string>().Where(rule => !Files.Shipped.Rules.Knows(rule)).ShouldBeEmpty();
+        Rows.Select(row => row.Rule).OfType<string>().Where(rule => !Files.Shipped.Rules.IsKnown(rule)).ShouldBeEmpty();
 
     [Fact]
     public void A_value_from_a_text_that_was_read_is_confirmed_only_while_that_text_was_in_force()
@@ -90,7 +90,7 @@ public sealed class RegulationClauseTests
             .ShouldBeEmpty();
 
         static bool IsInForce(LegalBasis basis, DateOnly day) =>
-            Files.Shipped.Regulations.InForce(text => text.Number == basis.Number, day)?.Number == basis.Number;
+            Files.Shipped.Regulations.FindInForce(text => text.Number == basis.Number, day)?.Number == basis.Number;
     }
 
     [Fact]

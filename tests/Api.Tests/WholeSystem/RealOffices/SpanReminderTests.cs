@@ -125,7 +125,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         while (found.State.Deadlines.GetValueOrDefault(limit.Id)?.Next is { } next)
         {
             var day = next.Day > office.Today ? next.Day : office.Today.AddDays(1);
-            var briefDay = Weeks.NextStart(office.Today, calendar.IsWorkingDay);
+            var briefDay = Weeks.FirstWorkingDayFromNextWeek(office.Today, calendar.IsWorkingDay);
             if (briefDay < day)
                 mails.AddRange(await MorningAsync(briefDay));
             mails.AddRange(await MorningAsync(calendar.FirstWorkingDayOnOrAfter(day)));
@@ -162,7 +162,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         reminded.To.ShouldNotBeEmpty(span.Id);
         var mayWait = !span.Statutory || span.ComesByItself;
         var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
-        var briefDay = Weeks.NextStart(entry.At.Day, calendar.IsWorkingDay);
+        var briefDay = Weeks.FirstWorkingDayFromNextWeek(entry.At.Day, calendar.IsWorkingDay);
         var isBriefInTime = briefDay < reminded.Due && !reminded.IsDesigned && !found.State.Class.IsNeedToKnow();
         foreach (var to in reminded.To)
         {

@@ -26,7 +26,7 @@ internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
     /// <summary>As it is stored now.</summary>
     public CaseState Case => desk.Cases[about!.Value];
 
-    public Definition Definition => Office.Reference.Definitions.Find(Case.DefinitionVersion)!.For(Case);
+    public Definition Definition => Office.Reference.Definitions.Find(Case.DefinitionVersion)!.ForCase(Case);
 
     public string CasePath => $"/api/cases/{Case.Id}";
 

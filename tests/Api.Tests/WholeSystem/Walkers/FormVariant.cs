@@ -184,5 +184,5 @@ internal sealed record FormVariant(string Name)
     }
 
     private static int? RowsOf(Screen page, string path) =>
-        int.TryParse(page.ValueOf(PostedForm.RowCount(path)), out var rows) ? rows : null;
+        int.TryParse(page.ValueOf(PostedForm.RowCountName(path)), out var rows) ? rows : null;
 }

@@ -108,7 +108,7 @@ public class WalkedOffice : AHost
             At = Get<CaseClock>().Now,
         };
         await Get<IDatabase>()
-            .WriteAsync([OverrideStore.Adding(entry, administrator), ReferenceDataCache.Invalidating()]);
+            .WriteAsync([OverrideStore.BuildAddCall(entry, administrator), ReferenceDataCache.BuildInvalidateCall()]);
         await Get<ReferenceDataCache>().RefreshAsync();
     }
 

@@ -105,7 +105,7 @@ internal static class Counting
     {
         var count = election.Votes(ballots, votes);
         election.Next!.Check(count).ShouldBeEmpty();
-        return election.Counted(count, @base, ACongress.MoreThanHalf, most: most);
+        return election.WithCountedRound(count, @base, ACongress.MoreThanHalf, maxRounds: most);
     }
 
     public static int[] Numbers(this IEnumerable<Candidate> names) => [.. names.Select(name => name.Member.Value)];

@@ -28,14 +28,14 @@ public sealed class ElectionModelTests
             ahead.Check(count).ShouldBeEmpty($"seed {seed}");
             if (chance.Next(10) == 0)
             {
-                election = election.Voided(count, @base, "Thừa phiếu");
+                election = election.WithVoidedRound(count, @base, "Thừa phiếu");
                 election.Next!.Names.ShouldBe(ahead.Names);
                 continue;
             }
-            election = election.Counted(count, @base, MoreThanHalf);
+            election = election.WithCountedRound(count, @base, MoreThanHalf);
             Agree(ahead, count, @base, election, $"seed {seed}, round {ahead.Number}");
             if (election.Stage == ElectionStage.Asks)
-                election = chance.Next(4) == 0 ? election.Stopped() : election.Again(newList: false);
+                election = chance.Next(4) == 0 ? election.Stop() : election.VoteAgain(newList: false);
         }
         election.Elected.Length.ShouldBe(seats - election.Open, $"seed {seed}");
         election.Elected.Select(candidate => candidate.Member).ShouldBeUnique();

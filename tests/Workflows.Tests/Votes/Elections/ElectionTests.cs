@@ -29,7 +29,7 @@ public sealed class ElectionTests
         var election = Of(seats: 1, names: 1);
         var count = new RoundCount(17, 17, 17, 17, [new(new(1), For: 16, Against: 1)]);
         election.Next!.Check(count).ShouldBeEmpty();
-        election.Counted(count, 17, MoreThanHalf).Stage.ShouldBe(ElectionStage.Complete);
+        election.WithCountedRound(count, 17, MoreThanHalf).Stage.ShouldBe(ElectionStage.Complete);
     }
 
     [Fact]
@@ -56,9 +56,9 @@ public sealed class ElectionTests
         var equal = Of(seats: 3, names: 4).Votes(17, 17, [15, 12, 10, 10]).Votes(17, 16, [8, 8]);
         equal.Stage.ShouldBe(ElectionStage.Asks);
         equal.Elected.Numbers().ShouldBe([1, 2]);
-        equal.Again(newList: false).Next!.Names.Numbers().ShouldBe([3, 4]);
-        equal.Again(newList: true).Stage.ShouldBe(ElectionStage.Ballot, "nobody new stands between equals");
-        var stopped = equal.Stopped();
+        equal.VoteAgain(newList: false).Next!.Names.Numbers().ShouldBe([3, 4]);
+        equal.VoteAgain(newList: true).Stage.ShouldBe(ElectionStage.Ballot, "nobody new stands between equals");
+        var stopped = equal.Stop();
         (stopped.Stage, stopped.Open).ShouldBe((ElectionStage.Incomplete, 1));
     }
 
@@ -69,9 +69,9 @@ public sealed class ElectionTests
         (four.Stage, four.Elected.Length, four.Open).ShouldBe((ElectionStage.Asks, 4, 1));
         four.Next!.Names.Numbers().ShouldBe([5, 6]);
 
-        var again = four.Again(newList: false).Votes(20, 20, [10, 10]);
+        var again = four.VoteAgain(newList: false).Votes(20, 20, [10, 10]);
         again.Next!.Kind.ShouldBe(RoundKind.Next, "10 of 20 are not enough, so there is no tie round");
-        var stopped = again.Stopped();
+        var stopped = again.Stop();
         (stopped.Stage, stopped.Elected.Length, stopped.Open, stopped.Held).ShouldBe(
             (ElectionStage.Incomplete, 4, 1, 2)
         );
@@ -97,7 +97,7 @@ public sealed class ElectionTests
             .Single()
             .Vi.ShouldBe("Thu về 18 phiếu, phát ra 17; đếm lại, vẫn thừa thì hủy lần bầu này.");
 
-        var voided = election.Voided(surplus, 17, "Thừa một phiếu sau hai lần đếm");
+        var voided = election.WithVoidedRound(surplus, 17, "Thừa một phiếu sau hai lần đếm");
         voided.Rounds.Single().Void.ShouldBe("Thừa một phiếu sau hai lần đếm");
         (voided.Next!.Number, voided.Next.Kind, voided.Held).ShouldBe((2, RoundKind.First, 0));
         voided.Votes(17, 17, [16, 14, 11, 8]).Elected.ShouldAllBe(winner => winner.Round == 2);
@@ -111,7 +111,7 @@ public sealed class ElectionTests
         var election = Of(seats: 1, names: 1);
         var count = new RoundCount(17, 17, 17, 17, [new(new(1), votesFor, against)]);
         election.Next!.Check(count).ShouldBeEmpty();
-        election.Counted(count, 17, MoreThanHalf).Elected.Length.ShouldBe(elected ? 1 : 0);
+        election.WithCountedRound(count, 17, MoreThanHalf).Elected.Length.ShouldBe(elected ? 1 : 0);
     }
 
     [Fact]
@@ -120,10 +120,10 @@ public sealed class ElectionTests
         var most = ShippedRules.Book.GetValue("election.secretary.rounds", Day).Count;
         var first = Of(seats: 1, names: 2).Votes(8, 8, [4, 4], most);
         first.Stage.ShouldBe(ElectionStage.Asks);
-        var second = first.Again(newList: false).Votes(8, 7, [4, 3], most);
+        var second = first.VoteAgain(newList: false).Votes(8, 7, [4, 3], most);
         second.Stage.ShouldBe(ElectionStage.Asks);
-        var alone = second.Again(newList: true).Listed(new CandidateList(1, [second.NotElected[0]], [], null, [], []));
-        var third = alone.Counted(new(8, 8, 8, 8, [new(new(1), 4, 4)]), 8, MoreThanHalf, most: most);
+        var alone = second.VoteAgain(newList: true).WithList(new CandidateList(1, [second.NotElected[0]], [], null, [], []));
+        var third = alone.WithCountedRound(new(8, 8, 8, 8, [new(new(1), 4, 4)]), 8, MoreThanHalf, maxRounds: most);
         (third.Stage, third.Open, third.Held).ShouldBe((ElectionStage.Incomplete, 1, 3));
         ElectionWords
             .Describe(third, ShippedRules.Book.GetValue("vote.election", Day))
@@ -166,7 +166,7 @@ public sealed class ElectionTests
     [Fact]
     public void A_reopened_list_and_its_surplus_are_based_on_the_remaining_seats()
     {
-        var four = Of(seats: 5, names: 6).Votes(20, 20, [19, 17, 14, 11, 10, 9]).Again(newList: true);
+        var four = Of(seats: 5, names: 6).Votes(20, 20, [19, 17, 14, 11, 10, 9]).VoteAgain(newList: true);
         four.Stage.ShouldBe(ElectionStage.List);
         var congress = new ACongress { Present = 20, Base = 20 };
         var list = CandidateList.From(
@@ -179,7 +179,7 @@ public sealed class ElectionTests
             congress.Electorate
         );
         (list.Most, list.Names.Length).ShouldBe((2, 2), "one seat and one more; those who stood before go first");
-        var next = four.Listed(list).Next!;
+        var next = four.WithList(list).Next!;
         (next.Kind, next.Seats, next.Number).ShouldBe((RoundKind.Next, 1, 2));
     }
 

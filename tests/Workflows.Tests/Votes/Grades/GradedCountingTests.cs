@@ -96,10 +96,10 @@ public sealed class GradedCountingTests
     public void A_reason_that_is_a_full_sentence_is_shown_unchanged()
     {
         GradedWords
-            .NotOpen("Đảng viên 0005", new("Tốt"), new("bị kỷ luật trong năm"))
+            .DescribeBarredGrade("Đảng viên 0005", new("Tốt"), new("bị kỷ luật trong năm"))
             .Vi.ShouldBe("Đảng viên 0005 không xếp được mức Tốt, vì bị kỷ luật trong năm.");
         GradedWords
-            .NotOpen(
+            .DescribeBarredGrade(
                 "Đảng viên 0005",
                 new("cách chức"),
                 new("Đảng viên dự bị chỉ có hình thức khiển trách và cảnh cáo.")

@@ -82,7 +82,7 @@ public sealed class QuotaCountingTests
         moved.Refusal(new("Xuất sắc")).ShouldBeNull();
         if (group.Over.Length == 3)
             moved
-                .Words(new("Xuất sắc"), new("Tốt"))
+                .Describe(new("Xuất sắc"), new("Tốt"))
                 .Vi.ShouldBe("Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)");
     }
 
@@ -105,7 +105,7 @@ public sealed class QuotaCountingTests
             .. Rows(3, "good", 80, 15, "good").Select(row => row with { Ballot = "member-rating.decision-vote" }),
         ];
         Count([.. cells, .. members])
-            .Select(group => group.Words(new("Xuất sắc"), new("Tốt")).Vi)
+            .Select(group => group.Describe(new("Xuất sắc"), new("Tốt")).Vi)
             .ShouldBe([
                 "Nhóm ngoài hệ thống chính trị: 0/0 chỉ tiêu xuất sắc (3 đồng chí từ Tốt trở lên)",
                 "Nhóm chi bộ: 10/2 chỉ tiêu xuất sắc (10 đơn vị từ Tốt trở lên)",

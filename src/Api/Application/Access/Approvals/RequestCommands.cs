@@ -15,7 +15,7 @@ public sealed class RequestCommands(
     IDatabase database,
     AccessRequestStore requests,
     AccountStore accounts,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     ReferenceDataCache referenceData,
     CaseClock clock,
     ApprovedActs acts
@@ -53,7 +53,7 @@ public sealed class RequestCommands(
     {
         if (await requests.FindAsync(number) is not { } request)
             return new(Refusals.NotFound);
-        if (await rule.NearestApproversAsync(request) is not [])
+        if (await twoPersonRule.NearestApproversAsync(request) is not [])
             return new(HasApprover);
         return await ApproveAsync(request, new ActingUser(null, "", Administrator: true), reason);
     }
@@ -84,7 +84,7 @@ public sealed class RequestCommands(
     }
 
     private bool MayAnswer(Viewer viewer, AccessRequest request) =>
-        rule.ApproversOf(request).Any(post => post.Person == viewer.Person);
+        twoPersonRule.ApproversOf(request).Any(post => post.Person == viewer.Person);
 
     private async Task<ApprovalResult> ApproveAsync(AccessRequest request, ActingUser by, string? reason)
     {
@@ -94,10 +94,10 @@ public sealed class RequestCommands(
         if (await RequesterAsync(request) is not { } requester)
             return new(RequesterLostPermission);
 
-        var record = await RecordingAsync(request with { State = AccessRequestState.Approved, Reason = reason }, by);
+        var writeAnswer = await CreateAnswerWriterAsync(request with { State = AccessRequestState.Approved, Reason = reason }, by);
         try
         {
-            var approved = requester with { Approval = new(request.Change, by.Person, record) };
+            var approved = requester with { Approval = new(request.Change, by.Person, writeAnswer) };
             var result = await acts.RunAsync(storedAct, approved);
             if (result.Refusal is { } refusal)
                 return new(refusal == Refusal.NotAllowed ? RequesterLostPermission : WithoutFields(refusal));
@@ -137,13 +137,13 @@ public sealed class RequestCommands(
 
     private async Task<Refusal?> CloseAsync(AccessRequest answered, Viewer by)
     {
-        var record = await RecordingAsync(answered, ActingUser.From(by));
+        var writeAnswer = await CreateAnswerWriterAsync(answered, ActingUser.From(by));
         try
         {
             return await database.RunAsync<Refusal?>(
                 async transaction =>
                 {
-                    await record(transaction);
+                    await writeAnswer(transaction);
                     await transaction.CommitAsync([]);
                     return null;
                 },
@@ -157,12 +157,12 @@ public sealed class RequestCommands(
     }
 
     /// <summary>Returns a function that writes an answer, its audit log entry and its emails into a transaction.</summary>
-    private async Task<Func<ITransaction, Task>> RecordingAsync(AccessRequest request, ActingUser by)
+    private async Task<Func<ITransaction, Task>> CreateAnswerWriterAsync(AccessRequest request, ActingUser by)
     {
         var answered = request with { AnsweredAt = clock.Now, AnsweredByName = by.Name };
         // The approvers get an email when the server's operator has answered in their place.
-        var bypassed = by.Person is null ? rule.ApproversOf(request).Select(post => post.Person) : [];
-        var recipients = await rule.RecipientsAsync(
+        var bypassed = by.Person is null ? twoPersonRule.ApproversOf(request).Select(post => post.Person) : [];
+        var recipients = await twoPersonRule.RecipientsAsync(
             answered,
             bypassed.Append(request.By).Where(person => person != by.Person)
         );
@@ -176,10 +176,10 @@ public sealed class RequestCommands(
                 RequestWords.ActOf(answered),
                 RequestWords.EntryOf(answered)
             );
-            if (await transaction.WriteAsync([AccessRequestStore.Answering(answered)]) is [0])
+            if (await transaction.WriteAsync([AccessRequestStore.BuildAnswerCall(answered)]) is [0])
                 throw new LostRaceException();
             if (recipients.Count > 0)
-                await transaction.WriteAsync([.. rule.Mails(answered, recipients)]);
+                await transaction.WriteAsync([.. twoPersonRule.BuildMailCalls(answered, recipients)]);
         };
     }
 }

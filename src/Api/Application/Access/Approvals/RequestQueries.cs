@@ -34,7 +34,7 @@ public sealed record RequestShareView(string Organisation, int People);
 
 /// <summary>A request is shown to administrators, to the person who asked, to its approvers and to the people concerned.</summary>
 [Singleton]
-public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule rule, ViewContexts views)
+public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule twoPersonRule, ViewContexts views)
 {
     public const int DaysListed = 30;
     private const int DaysInInbox = 7;
@@ -62,7 +62,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
             var isAsked =
                 request.State == AccessRequestState.Waiting
                 && IsApprover(viewer, request)
-                && (await rule.NearestApproversAsync(request)).Any(post => post.Person == viewer.Person);
+                && (await twoPersonRule.NearestApproversAsync(request)).Any(post => post.Person == viewer.Person);
             if (isAsked || request.Change.Concerned.Contains(viewer.Person))
                 listed.Add(await ViewAsync(request, viewer, language));
         }
@@ -86,13 +86,13 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
         viewer.Administrator || request.By == viewer.Person || IsApprover(viewer, request);
 
     private bool IsApprover(Viewer viewer, AccessRequest request) =>
-        rule.ApproversOf(request).Any(post => post.Person == viewer.Person);
+        twoPersonRule.ApproversOf(request).Any(post => post.Person == viewer.Person);
 
     private async Task<AccessRequestView> ViewAsync(AccessRequest request, Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         var isWaiting = request.State == AccessRequestState.Waiting;
-        var approvers = isWaiting ? await rule.NearestApproversAsync(request) : [];
+        var approvers = isWaiting ? await twoPersonRule.NearestApproversAsync(request) : [];
         // When several people are concerned, none of them sees the details about the others.
         var lines = request.Change.Concerned.Length == 1 || IsInvolved(viewer, request) ? request.Change.Lines : [];
         return new()

@@ -70,7 +70,7 @@ internal sealed class AccessGuard(
 
         // An approved act is always compared with its request, even if the vote that made the request necessary is now
         // over.
-        var needsRequest = change is not null || by.Approval is not null || await MustWaitAsync(transaction, impact);
+        var needsRequest = change is not null || by.Approval is not null || await NeedsApprovalAsync(transaction, impact);
         if (Check(act, needsRequest ? impact.RequestWith(change, this) : null) is { } refusal)
             return refusal;
         await AnnounceAsync(transaction, impact);
@@ -89,13 +89,13 @@ internal sealed class AccessGuard(
 
     /// <summary>Returns the warning that a preview shows for a change of voters that would need approval.</summary>
     public async Task<Text[]> WarningsAsync(ITransaction transaction, VoteImpact impact) =>
-        Warnings(await MustWaitAsync(transaction, impact) ? impact.RequestWith(null, this) : null);
+        Warnings(await NeedsApprovalAsync(transaction, impact) ? impact.RequestWith(null, this) : null);
 
     /// <summary>
     /// A change needs approval if it is backdated or affects a waiting vote. Any committee may have a restricted vote
     /// waiting, and the response must not reveal that. So a change to a committee always needs approval.
     /// </summary>
-    private async Task<bool> MustWaitAsync(ITransaction transaction, VoteImpact impact)
+    private async Task<bool> NeedsApprovalAsync(ITransaction transaction, VoteImpact impact)
     {
         if (!Applies || impact.Changes.Count == 0)
             return false;
@@ -132,10 +132,10 @@ internal sealed class AccessGuard(
     /// <param name="isShown">false if the password goes by email</param>
     public Account WithOneTimePassword(Account account, string? hash, Instant until, bool isShown = true)
     {
-        var reader = by.Approval is { } approval ? approval.By : by.Person;
-        var locks = isInForce && reader != account.Person;
+        var passwordSeenBy = by.Approval is { } approval ? approval.By : by.Person;
+        var locksRestrictedContent = isInForce && passwordSeenBy != account.Person;
         var updated = account.WithOneTime(hash, until);
-        return locks ? updated with { Unconfirmed = new(isShown ? reader : null) } : updated;
+        return locksRestrictedContent ? updated with { Unconfirmed = new(isShown ? passwordSeenBy : null) } : updated;
     }
 
     /// <summary>Returns the warning that a preview shows for an act that would need approval.</summary>

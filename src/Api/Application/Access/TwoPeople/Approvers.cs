@@ -9,7 +9,7 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
 {
     /// <summary>The approvers of an organisation and of those above it, the nearest first.</summary>
     public IEnumerable<Position> ListNearest(OrganisationId organisation) =>
-        PostsFrom(organisation).Where(post => GuardedPosts.Approves(post.Role));
+        PostsAtAndAbove(organisation).Where(post => GuardedPosts.CanApprove(post.Role));
 
     /// <summary>The posts whose holders may answer a request.</summary>
     public IEnumerable<Position> ListFor(PersonId requester, AccessChange change) =>
@@ -27,7 +27,7 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
     }
 
     /// <summary>Whether the post confirms any accounts.</summary>
-    public static bool CanConfirm(string role) => GuardedPosts.Approves(role) || IsAssistant(role);
+    public static bool CanConfirm(string role) => GuardedPosts.CanApprove(role) || IsAssistant(role);
 
     /// <summary>The posts whose holders may confirm an account, the nearest first. Whoever saw its password may not.</summary>
     public IEnumerable<Position> ConfirmersOf(Account account, OrganisationId cell)
@@ -37,10 +37,10 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
         var seenBy = account.Unconfirmed?.SeenBy;
         // A secretary who printed the slips needs a colleague in the commune. That colleague never confirms a password
         // that went by email, because organisation officers enter the addresses.
-        var isAssisted = seenBy is not null && !held.Any(post => NeedsApprover(post.Role));
+        var mayAssistantsConfirm = seenBy is not null && !held.Any(post => NeedsApprover(post.Role));
         return places
             .SelectMany(ListNearest)
-            .Concat(isAssisted ? AssistantsAbove(places) : [])
+            .Concat(mayAssistantsConfirm ? AssistantsAbove(places) : [])
             .Where(post => post.Person != account.Person && post.Person != seenBy)
             .OrderByDescending(post => directory.AncestorsAt(post.Organisation, today).Count);
     }
@@ -56,17 +56,17 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
         role is Roles.StandingDeputySecretary or Roles.OrganisationHead or Roles.OrganisationOfficer;
 
     private bool NeedsApprover(string role) =>
-        GuardedPosts.Approves(role) || directory.Roles.IsInspection(role) || role == Roles.Administrator;
+        GuardedPosts.CanApprove(role) || directory.Roles.IsInspection(role) || role == Roles.Administrator;
 
     private IEnumerable<Position> AssistantsAbove(OrganisationId[] places) =>
-        PostsFrom(places[0])
+        PostsAtAndAbove(places[0])
             .Where(post => IsAssistant(post.Role))
             .Where(post => places.All(place => directory.IsWithin(place, post.Organisation, today)));
 
     /// <summary>
     /// Today's posts at an organisation and above it. For the province, a standalone committee's posts count too.
     /// </summary>
-    private IEnumerable<Position> PostsFrom(OrganisationId organisation)
+    private IEnumerable<Position> PostsAtAndAbove(OrganisationId organisation)
     {
         var place = directory.Find(organisation)?.Id ?? directory.Root;
         if (place == directory.Root)

@@ -46,7 +46,7 @@ internal static class RequestWords
             )
         );
 
-    public static MailContent Mail(AccessRequestMail mail, string to, MailLinks addresses, Language language) =>
+    public static MailContent Mail(AccessRequestMail mail, string to, MailLinks links, Language language) =>
         new()
         {
             Language = language,
@@ -54,7 +54,7 @@ internal static class RequestWords
             Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
             Lead = $"{mail.News.In(language)}.",
             Lines = [new(language.Say("Nội dung", "Subject"), mail.Title.In(language))],
-            Button = new(language.Say("Xem đề nghị", "Open the request"), addresses.ToRequest(mail.Number)),
+            Button = new(language.Say("Xem đề nghị", "Open the request"), links.ToRequest(mail.Number)),
             Footer = language.Say(
                 "Nếu thấy bất thường, đồng chí báo ngay cho bí thư hoặc chủ nhiệm ủy ban kiểm tra.",
                 "If anything looks wrong, contact the secretary or the head of inspection immediately."

@@ -55,7 +55,7 @@ public sealed class TwoPersonRule(
     {
         var definitions = referenceData.Current.Definitions;
         var switchedOn = definitions.Switches.Keys.Where(procedure => !definitions.IsOff(procedure));
-        return await requests.HasBegunAsync()
+        return await requests.HasTwoPersonRuleBegunAsync()
             || switchedOn.SelectMany(definitions.AllOf).Any(version => version.Class.IsNeedToKnow());
     }
 
@@ -102,12 +102,12 @@ public sealed class TwoPersonRule(
         return [.. recipients.Select(found.GetValueOrDefault).OfType<Account>()];
     }
 
-    internal IEnumerable<Call> Mails(AccessRequest request, List<Account> recipients)
+    internal IEnumerable<Call> BuildMailCalls(AccessRequest request, List<Account> recipients)
     {
         var content = new AccessRequestMail(request.Number, RequestWords.Headline(request), request.Change.Title);
         var key = $"{MailKinds.AccessRequest}/{request.Number}/{request.State.ToId()}";
         return recipients.Select(to =>
-            outbox.Queuing($"{key}/{to.Person}", MailKinds.AccessRequest, to.Person, to.Name, content, clock.Now)
+            outbox.BuildQueueCall($"{key}/{to.Person}", MailKinds.AccessRequest, to.Person, to.Name, content, clock.Now)
         );
     }
 
@@ -117,7 +117,7 @@ public sealed class TwoPersonRule(
         Approvers.Nearest(posts, await ActiveAmongAsync(posts));
 
     private Task<HashSet<PersonId>> ActiveApproversAsync() =>
-        ActiveAmongAsync(referenceData.Current.Directory.AllPosts.Where(post => GuardedPosts.Approves(post.Role)));
+        ActiveAmongAsync(referenceData.Current.Directory.AllPosts.Where(post => GuardedPosts.CanApprove(post.Role)));
 
     /// <summary>The holders who can sign in, and whose accounts nobody else may control.</summary>
     private async Task<HashSet<PersonId>> ActiveAmongAsync(IEnumerable<Position> posts)
@@ -137,8 +137,8 @@ public sealed class TwoPersonRule(
                 if (await AccessRequestStore.FindSameAsync(transaction, numbered, act) is not null)
                     return false;
                 await transaction.CommitAsync([
-                    AccessRequestStore.Adding(numbered, act),
-                    await AuditLog.AddingAsync(
+                    AccessRequestStore.BuildAddCall(numbered, act),
+                    await AuditLog.BuildAddCallsAsync(
                         transaction,
                         numbered.At,
                         numbered.By,
@@ -146,7 +146,7 @@ public sealed class TwoPersonRule(
                         RequestWords.ActOf(numbered),
                         RequestWords.EntryOf(numbered)
                     ),
-                    .. Mails(numbered, recipients),
+                    .. BuildMailCalls(numbered, recipients),
                 ]);
                 return true;
             },

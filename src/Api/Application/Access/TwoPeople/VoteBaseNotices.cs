@@ -16,14 +16,14 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
     /// <summary>Writes the changes into the act's transaction, for the pages of waiting votes.</summary>
     public async Task RecordAsync(ITransaction transaction, VoteImpact impact)
     {
-        if (VoteBaseStore.Adding(impact.Changes, now).ToArray() is [_, ..] rows)
+        if (VoteBaseStore.BuildAddCalls(impact.Changes, now).ToArray() is [_, ..] rows)
             await transaction.WriteAsync(rows);
     }
 
     /// <summary>Queues one email for each head, except those who have made or approved the change.</summary>
     public async Task NotifyAsync(ITransaction transaction, VoteImpact impact, ActingUser author)
     {
-        var act = await AuditLog.LockAsync(transaction);
+        var auditEntryNumber = await AuditLog.LockAsync(transaction);
         var byHead =
             from change in impact.Changes
             from head in HeadsOf(change)
@@ -36,14 +36,14 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
             var lines = changes.Take(MaxLines).Select(change => VoteImpact.LineOf(change, directory));
             var content = new VoteBaseMail(author.Name, impact.Title, changes.First().Organisation, [.. lines]);
             mails.Add(
-                outbox.Queuing($"{MailKinds.VoteBase}/{act}/{person}", MailKinds.VoteBase, person, name, content, now)
+                outbox.BuildQueueCall($"{MailKinds.VoteBase}/{auditEntryNumber}/{person}", MailKinds.VoteBase, person, name, content, now)
             );
         }
         if (mails.Count > 0)
             await transaction.WriteAsync(mails);
     }
 
-    public static MailContent Mail(VoteBaseMail mail, string to, MailLinks addresses, Language language) =>
+    public static MailContent Mail(VoteBaseMail mail, string to, MailLinks links, Language language) =>
         new()
         {
             Language = language,
@@ -54,7 +54,7 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
             Paragraphs = [.. mail.Lines.Select(line => $"{line.In(language)}.")],
             Button = new(
                 language.Say("Xem danh sách", "View the members"),
-                addresses.GetUrl($"/organisations/{mail.Organisation}")
+                links.GetUrl($"/organisations/{mail.Organisation}")
             ),
             Footer = language.Say(
                 "Nếu không đúng, đồng chí báo ngay cho bí thư cấp ủy hoặc chủ nhiệm ủy ban kiểm tra.",
@@ -63,9 +63,9 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
         };
 
     private IEnumerable<Position> HeadsOf(VoteBaseChange change) =>
-        directory.AllPostsAt(change.Organisation).Where(post => post.Covers(now.Day) && Heads(post.Role, change.Body));
+        directory.AllPostsAt(change.Organisation).Where(post => post.Covers(now.Day) && IsHeadOfBody(post.Role, change.Body));
 
-    private static bool Heads(string role, string? body) =>
+    private static bool IsHeadOfBody(string role, string? body) =>
         body == Bodies.InspectionCommission
             ? role == Roles.InspectionHead
             : role is Roles.CellSecretary or Roles.CommitteeSecretary;

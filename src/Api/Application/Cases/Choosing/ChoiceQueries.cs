@@ -18,10 +18,10 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
     private const int MaxCellsNamed = 500;
 
     /// <summary>Searches the viewer's own organisations and those below.</summary>
-    public Task<Choices> InReachAsync(Viewer viewer, bool cellsOnly, string? words, Language language)
+    public Task<Choices> SearchInReachAsync(Viewer viewer, bool cellsOnly, string? words, Language language)
     {
         var context = views.Context(viewer, language);
-        return OrganisationsAsync(
+        return SearchOrganisationsAsync(
             viewer,
             OfTypes(OrganisationSearch.InReach(context), TypesOf(cellsOnly), context),
             words,
@@ -42,7 +42,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
 
     /// <summary>Searches the whole province, with the neighbours of <paramref name="centre"/> first.</summary>
     /// <param name="types">empty: all</param>
-    public Task<Choices> AroundAsync(
+    public Task<Choices> SearchAroundAsync(
         Viewer viewer,
         OrganisationId centre,
         IReadOnlyList<string> types,
@@ -53,11 +53,11 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
     {
         var context = views.Context(viewer, language);
         var around = OrganisationSearch.Around(centre, context).Where(id => !withoutCentre || id != centre);
-        return OrganisationsAsync(viewer, OfTypes(around, types, context), words, language);
+        return SearchOrganisationsAsync(viewer, OfTypes(around, types, context), words, language);
     }
 
     /// <summary>Searches the given organisations. For one outside the viewer's reach, only the name and the parents are shown.</summary>
-    public async Task<Choices> OrganisationsAsync(
+    public async Task<Choices> SearchOrganisationsAsync(
         Viewer viewer,
         IEnumerable<OrganisationId> among,
         string? words,
@@ -77,11 +77,11 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
             OrganisationTypes.IsCell(context.Organisations.TypeAt(id, context.Today))
         );
         var sizes = await members.CountsAsync(cells);
-        return [.. organisations.Select(id => Organisation(id, sizes.GetValueOrDefault(id).Total, context))];
+        return [.. organisations.Select(id => ToOrganisationChoice(id, sizes.GetValueOrDefault(id).Total, context))];
     }
 
     /// <summary>Searches the members in the viewer's reach. The last words may name the cell: "Nam thôn 3".</summary>
-    public async Task<Choices> PeopleAsync(Viewer viewer, MemberFilter filter, Language language)
+    public async Task<Choices> SearchPeopleAsync(Viewer viewer, MemberFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
         foreach (var candidate in FiltersToTry(filter with { Size = MaxShownWhole }, context))
@@ -92,7 +92,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
             var isWhole = found.Next is null;
             var shown = isWhole ? found.Items : found.Items[..ShownOfLongList];
             await reads.RecordAsync(viewer, shown.Select(member => member.Person.Value));
-            return new Choices([.. shown.Select(member => Person(member, context))], isWhole ? shown.Length : null);
+            return new Choices([.. shown.Select(member => ToPersonChoice(member, context))], isWhole ? shown.Length : null);
         }
         return Choices.None;
     }
@@ -134,7 +134,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
         ViewContext context
     ) => types.Count == 0 ? all : all.Where(id => types.Contains(context.Organisations.TypeAt(id, context.Today)));
 
-    private static Choice Organisation(OrganisationId id, int size, ViewContext context)
+    private static Choice ToOrganisationChoice(OrganisationId id, int size, ViewContext context)
     {
         var directory = context.Organisations;
         var notes = new List<string>();
@@ -154,7 +154,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
         return new Choice(id.Value, id, name, OrganisationSearch.ParentsOf(id, context), string.Join(" · ", notes));
     }
 
-    private static Choice Person(MemberListRow member, ViewContext context)
+    private static Choice ToPersonChoice(MemberListRow member, ViewContext context)
     {
         var notes = new List<string>();
         if (member.BirthDate is { Year: var year })

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases.Choosing;
 internal static class OrganisationSearch
 {
     /// <summary>Up to this many organisations are compared one by one, without the index.</summary>
-    private const int FewOrganisations = 500;
+    private const int MaxWithoutIndex = 500;
 
     /// <summary>Thousands of cells have the same name. They share its words, which makes comparing them much quicker.</summary>
     private static readonly DirectoryCache<string, string[]> WordsOfName = new((_, _, name) => SearchWords.Split(name));
@@ -36,7 +36,7 @@ internal static class OrganisationSearch
             return among;
         var directory = context.Organisations;
         var today = context.Today;
-        if (among.Skip(FewOrganisations).Any())
+        if (among.Skip(MaxWithoutIndex).Any())
             among = Index.Get(directory, today, directory.Root).Narrow(among, words, typed);
         var matching = among
             .Select(id => Entries.Get(directory, today, id))
@@ -63,7 +63,7 @@ internal static class OrganisationSearch
         var directory = context.Organisations;
         if (id == directory.Root)
             return "";
-        var above = Above(id, directory, context.Today).DefaultIfEmpty(directory.Root);
+        var above = AncestorsBelowRoot(id, directory, context.Today).DefaultIfEmpty(directory.Root);
         return string.Join(", ", above.Select(parent => directory.LabelOf(parent).In(context.Language)));
     }
 
@@ -84,7 +84,7 @@ internal static class OrganisationSearch
             .SelectMany(above => Subtrees.Get(context.Organisations, context.Today, above))
             .Distinct();
 
-    private static IEnumerable<OrganisationId> Above(
+    private static IEnumerable<OrganisationId> AncestorsBelowRoot(
         OrganisationId id,
         OrganisationDirectory directory,
         DateOnly day
@@ -93,7 +93,7 @@ internal static class OrganisationSearch
     private static Entry EntryOf(OrganisationDirectory directory, DateOnly day, OrganisationId id)
     {
         var own = WordsOf(id);
-        return new(id, directory.Get(id).Code, own, [.. own, .. Above(id, directory, day).SelectMany(WordsOf)]);
+        return new(id, directory.Get(id).Code, own, [.. own, .. AncestorsBelowRoot(id, directory, day).SelectMany(WordsOf)]);
 
         string[] WordsOf(OrganisationId unit) =>
             WordsOfName.Get(directory, day, $"{directory.NameOf(unit)} {directory.LabelOf(unit).En}");

@@ -22,7 +22,7 @@ public sealed class ClosingCommands(
         "Choose at least one case."
     );
 
-    private static readonly Refusal TooMany = Refusal.ForField(
+    private static readonly Refusal TooManyCases = Refusal.ForField(
         "cases",
         "too-many",
         new(
@@ -48,8 +48,8 @@ public sealed class ClosingCommands(
         if (RefusalOf(viewer, request) is { } invalid)
             return invalid;
         var answer = await CloseChosenAsync(request, views.Context(viewer, language), idempotency);
-        return answer.Refusal is not null && await closings.AnsweredAsync(idempotency) is { } earlier
-            ? ClosingPlan.Repeated(earlier)
+        return answer.Refusal is not null && await closings.FindEarlierRequestAsync(idempotency) is { } earlier
+            ? ClosingPlan.ResultOfRepeatedRequest(earlier)
             : answer;
     }
 
@@ -61,7 +61,7 @@ public sealed class ClosingCommands(
             return ClosingReasons.Unknown;
         if (request.Cases is not { Count: > 0 } chosen || chosen.Any(@case => !Guid.TryParse(@case?.Id, out _)))
             return NoneChosen;
-        return chosen.Count > ClosingPlanner.MaxCases ? TooMany : Remarks.TooLong(request.Note, "note");
+        return chosen.Count > ClosingPlanner.MaxCases ? TooManyCases : Remarks.TooLong(request.Note, "note");
     }
 
     private async Task<Result<ClosingResult>> CloseChosenAsync(
@@ -70,8 +70,8 @@ public sealed class ClosingCommands(
         Idempotency? idempotency
     )
     {
-        if (await closings.AnsweredAsync(idempotency) is { } earlier)
-            return ClosingPlan.Repeated(earlier);
+        if (await closings.FindEarlierRequestAsync(idempotency) is { } earlier)
+            return ClosingPlan.ResultOfRepeatedRequest(earlier);
         var viewer = context.Viewer;
         var marks = new Dictionary<CaseId, string?>();
         foreach (var chosen in request.Cases!)
@@ -84,7 +84,7 @@ public sealed class ClosingCommands(
             return plan.FirstRefusal ?? Refusal.NoSuchCase;
 
         var closed = new ClosedCases(close.Reason, [.. toClose.Select(state => state.Number)]);
-        var closing = new Closing(close.Closing, context.Now, viewer.Person, viewer.Name, viewer.ClosesAt(), closed)
+        var closing = new Closing(close.Closing, context.Now, viewer.Person, viewer.Name, viewer.ClosingOrganisation(), closed)
         {
             Note = note,
         };
@@ -95,7 +95,7 @@ public sealed class ClosingCommands(
             ),
         ];
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
-            new(commands, [await ClosingStore.AddingAsync(transaction, ClosingWords.Closed, closing, idempotency)])
+            new(commands, [await ClosingStore.BuildAddCallAsync(transaction, ClosingWords.Closed, closing, idempotency)])
         );
         if (refusal is not null)
             return ChangedJustNow;

@@ -29,7 +29,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
             .ThenBy(state => state.Number, StringComparer.Ordinal);
 
     /// <summary>The answer to a request whose key was used before.</summary>
-    public static Result<ClosingResult> Repeated((Closing Closing, bool IsSame) earlier) =>
+    public static Result<ClosingResult> ResultOfRepeatedRequest((Closing Closing, bool IsSame) earlier) =>
         earlier.IsSame
             ? new ClosingResult(earlier.Closing.Id, earlier.Closing.Cases.Numbers.Length, [])
             : Idempotency.KeyReused;

@@ -36,9 +36,9 @@ public sealed class ClosingPlanner(
             if (await dryRuns.RefusalOfAsync(state, command) is { } refusal)
                 plan.LeaveOut(state.Id, refusal);
         }
-        foreach (var id in await staleCases.LaunchingAsync(ids))
+        foreach (var id in await staleCases.FilterLaunchingAsync(ids))
             plan.LeaveOut(id, ClosingRefusals.IsLaunching);
-        KeepFamiliesTogether(plan, close.Reason, await staleCases.OpenSubCasesAsync(ids));
+        KeepFamiliesTogether(plan, close.Reason, await staleCases.CountOpenSubCasesAsync(ids));
         return plan;
     }
 

@@ -66,8 +66,8 @@ public sealed class ClosingQueries(
             return ClosingReasons.Unknown;
         if (filter.IdleDays is < 0 or > ClosingFilter.MaxIdleDays)
             return InvalidIdleDays;
-        var isOfRetired = filter.Procedure is { } procedure && planner.IsRetired(procedure);
-        return viewer.ClosesOnlyRetired() && !isOfRetired ? StillInUse : null;
+        var isRetiredProcedure = filter.Procedure is { } procedure && planner.IsRetired(procedure);
+        return viewer.ClosesOnlyRetired() && !isRetiredProcedure ? StillInUse : null;
     }
 
     /// <summary>Finds the stale cases of the filter with their stale sub-cases, and says which of them cannot be closed.</summary>
@@ -78,7 +78,7 @@ public sealed class ClosingQueries(
         var context = views.Context(viewer, language);
         QueryValues.Procedure(filter.Procedure, views.Definitions);
         QueryValues.Organisation("organisation", filter.Organisation, context.Organisations);
-        var staleness = new Staleness(filter.IdleDays ?? ClosingFilter.UsualIdleDays, context.Today);
+        var staleness = new Staleness(filter.IdleDays ?? ClosingFilter.DefaultIdleDays, context.Today);
         var found = new List<CaseId>();
         foreach (var path in PathsOf(filter.Organisation, context))
             found.AddRange(
@@ -109,7 +109,7 @@ public sealed class ClosingQueries(
     }
 
     /// <summary>Returns null if there is no such closing, or if an officer outside the viewer's reach has made it.</summary>
-    public async Task<ClosingDetails?> OneAsync(Viewer viewer, Guid id, string? cursor, Language language)
+    public async Task<ClosingDetails?> FindAsync(Viewer viewer, Guid id, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);
         if (await closings.FindAsync(id) is not { } closing || !CanSee(closing, context))
@@ -130,7 +130,7 @@ public sealed class ClosingQueries(
         if (closing.By == context.Viewer.Person)
             return true;
         return directory.Find(closing.Organisation) is not null
-            && context.Viewer.AsCloser().Sees(directory.ReachAt(closing.Organisation, context.Today));
+            && context.Viewer.AsCloser().Sees(directory.PathPrefixAt(closing.Organisation, context.Today));
     }
 
     private static ClosingView View(Closing closing, Language language) =>
@@ -152,7 +152,7 @@ public sealed class ClosingQueries(
             return closer.Paths;
         if (context.Organisations.Find(new OrganisationId(id)) is null)
             return [];
-        var path = context.Organisations.ReachAt(new OrganisationId(id), context.Today);
+        var path = context.Organisations.PathPrefixAt(new OrganisationId(id), context.Today);
         return CampaignQueries.VisibleParts(closer, path);
     }
 

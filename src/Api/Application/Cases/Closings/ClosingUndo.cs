@@ -29,33 +29,33 @@ public sealed class ClosingUndo(
         "There are no cases left to restore from this closure."
     );
 
-    /// <param name="only">this case with its sub-cases; null: all</param>
-    public async Task<Result<ClosingPreview>> PreviewAsync(Viewer viewer, Guid id, CaseId? only, Language language)
+    /// <param name="onlyCase">this case with its sub-cases; null: all</param>
+    public async Task<Result<ClosingPreview>> PreviewAsync(Viewer viewer, Guid id, CaseId? onlyCase, Language language)
     {
         if (!viewer.MayCloseInBulk())
             return Refusal.NotAllowed;
-        if (await FindAsync(viewer, id, only) is not { } stillClosed)
+        if (await FindAsync(viewer, id, onlyCase) is not { } stillClosed)
             return Refusals.NotFound;
         var context = views.Context(viewer, language);
         var plan = await TryEachAsync(stillClosed, context, RefusalOfAsync);
         return plan.Preview(context);
     }
 
-    /// <param name="only">this case with its sub-cases; null: all</param>
+    /// <param name="onlyCase">this case with its sub-cases; null: all</param>
     /// <returns>a refusal if no case was reopened</returns>
     public async Task<Result<ClosingResult>> UndoAsync(
         Viewer viewer,
         Guid id,
-        CaseId? only,
+        CaseId? onlyCase,
         Language language,
         Idempotency? idempotency = null
     )
     {
         if (!viewer.MayCloseInBulk())
             return Refusal.NotAllowed;
-        if (await closings.AnsweredAsync(idempotency) is { } earlier)
-            return ClosingPlan.Repeated(earlier);
-        if (await FindAsync(viewer, id, only) is not { } stillClosed)
+        if (await closings.FindEarlierRequestAsync(idempotency) is { } earlier)
+            return ClosingPlan.ResultOfRepeatedRequest(earlier);
+        if (await FindAsync(viewer, id, onlyCase) is not { } stillClosed)
             return Refusals.NotFound;
 
         var context = views.Context(viewer, language);
@@ -71,10 +71,10 @@ public sealed class ClosingUndo(
                 foreach (var state in reopened.Where(state => changes.ContainsKey(state.Id)))
                     await runCommand(state.Id, changes[state.Id]);
                 var numbers = stillClosed.Closing.Cases with { Numbers = [.. reopened.Select(state => state.Number)] };
-                var undone = new Closing(id, context.Now, viewer.Person, viewer.Name, viewer.ClosesAt(), numbers);
+                var undone = new Closing(id, context.Now, viewer.Person, viewer.Name, viewer.ClosingOrganisation(), numbers);
                 return reopened.Length == 0
                     ? []
-                    : [await ClosingStore.AddingAsync(transaction, ClosingWords.Undone, undone, idempotency)];
+                    : [await ClosingStore.BuildAddCallAsync(transaction, ClosingWords.Undone, undone, idempotency)];
             }
         );
         var count = plan.Included.Length;
@@ -118,7 +118,7 @@ public sealed class ClosingUndo(
         if (ClosingReasons.Find(parent.State) is not null && !plan.Includes(link.Case))
             return ClosingRefusals.ParentIsClosed;
         var hasStoppedAsking = parent
-            .Entries.SelectMany(entry => entry.Events.Only<AskingEnded>())
+            .Entries.SelectMany(entry => entry.Events.OfKind<AskingEnded>())
             .Any(ended => ended.Step == link.Step);
         return hasStoppedAsking || !stillClosed.InScope.Contains(state.Id) ? ClosingRefusals.NoLongerAsked : null;
     }
@@ -141,14 +141,14 @@ public sealed class ClosingUndo(
         return changes;
     }
 
-    private async Task<StillClosed?> FindAsync(Viewer viewer, Guid id, CaseId? only)
+    private async Task<StillClosed?> FindAsync(Viewer viewer, Guid id, CaseId? onlyCase)
     {
         if (await closings.FindAsync(id) is not { } closing)
             return null;
         var ids = await closings.StillClosedAsync(viewer.AsCloser().ForReads(), closing.Cases);
         var all = new ClosingPlan((await openCases.StatesAsync(ids)).Values, views.Definition);
         var states = all
-            .Included.Where(state => only is null || all.SelfAndAncestors(state).Any(ancestor => ancestor.Id == only))
+            .Included.Where(state => onlyCase is null || all.SelfAndAncestors(state).Any(ancestor => ancestor.Id == onlyCase))
             .ToArray();
 
         var subCases = states.Where(state => state.Parent is not null).ToArray();

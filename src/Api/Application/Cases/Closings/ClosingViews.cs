@@ -15,7 +15,7 @@ public sealed record ClosingFilter(
     int? IdleDays = null
 )
 {
-    public const int UsualIdleDays = 30;
+    public const int DefaultIdleDays = 30;
     public const int MaxIdleDays = 3_650;
 }
 

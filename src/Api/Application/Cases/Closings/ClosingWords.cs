@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases.Closings;
 /// <summary>The texts about closing stale cases in bulk. The English screens call such cases "inactive".</summary>
 public static class ClosingWords
 {
-    internal static readonly AuditAct Closed = new(ClosingStore.Closed, (row, words) =>
+    internal static readonly AuditAct Closed = new(ClosingStore.ClosedActCode, (row, words) =>
     {
         var count = CountOf(row);
         var reasonName = ClosingReasons.NameOf(ClosedCases.Read(row.Detail!).Reason)!;

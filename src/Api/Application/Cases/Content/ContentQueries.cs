@@ -24,7 +24,7 @@ public sealed class ContentQueries(
 {
     public async Task<ContentView?> FindAsync(Viewer viewer, CaseId id, Language language) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
-            ? (await LoadContentAsync(found, views.Context(viewer, language), isRecord: true)).All()
+            ? (await LoadContentAsync(found, views.Context(viewer, language), useNamesAtEntry: true)).BuildAll()
             : null;
 
     /// <summary>Returns the case and its content from one read, for the content tab of the case page.</summary>
@@ -33,7 +33,7 @@ public sealed class ContentQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        return (CaseViews.Build(found, context), (await LoadContentAsync(found, context, isRecord: true)).All());
+        return (CaseViews.Build(found, context), (await LoadContentAsync(found, context, useNamesAtEntry: true)).BuildAll());
     }
 
     /// <summary>Returns the information needed for an open decision; null if the viewer sees no such work.</summary>
@@ -54,32 +54,32 @@ public sealed class ContentQueries(
     public async Task<EarlierView?> EarlierAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
         && found.State.WorkItems.TryGetValue(key.Item, out var item)
-            ? (await LoadContentAsync(found, views.Context(viewer, language))).Earlier(item.Step)
+            ? (await LoadContentAsync(found, views.Context(viewer, language))).DescribeEarlier(item.Step)
             : null;
 
     /// <summary>Returns what was sent with a finished task; null if nothing was sent or the viewer may not see it.</summary>
     public async Task<ContentStepView?> SentAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
-            ? (await LoadContentAsync(found, views.Context(viewer, language), isRecord: true)).Sent(key.Item)
+            ? (await LoadContentAsync(found, views.Context(viewer, language), useNamesAtEntry: true)).DescribeSent(key.Item)
             : null;
 
-    /// <param name="isRecord">true: show people's names as they were when each form was entered; false: show today's
+    /// <param name="useNamesAtEntry">true: show people's names as they were when each form was entered; false: show today's
     /// names</param>
-    private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool isRecord = false)
+    private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool useNamesAtEntry = false)
     {
         var definition = found.Definition;
         var recorded = RecordedContent.From(found.Entries, definition, found.FindVersion, context.Language);
         var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
-        var people = isRecord ? await NamesThenAsync(submissions) : await NamesNowAsync(submissions, context);
-        var distinct = isRecord
+        var people = useNamesAtEntry ? await NamesAtEntryAsync(submissions) : await CurrentNamesAsync(submissions, context);
+        var distinctNames = useNamesAtEntry
             ? await namesakes.AmongAsync(
                 people.Values.SelectMany(named => named, (_, person) => (person.Key, person.Value)),
                 context.Viewer,
                 context.Language
             )
             : context.Names();
-        var distinctThen = isRecord ? await NamesakesThenAsync(found, people, context) : [];
-        var names = HasFiles(recorded)
+        var distinctNamesByEntry = useNamesAtEntry ? await NamesakesAtEntryAsync(found, people, context) : [];
+        var fileNames = HasFiles(recorded)
             ? await files.NamesAsync(found.State.Id)
             : ImmutableDictionary<string, string>.Empty;
         var papers = CasePapers
@@ -93,10 +93,10 @@ public sealed class ContentQueries(
                 recorded,
                 context,
                 people,
-                entry => distinctThen.GetValueOrDefault(entry, distinct),
+                entry => distinctNamesByEntry.GetValueOrDefault(entry, distinctNames),
                 found.State
             ),
-            names,
+            fileNames,
             papers
         );
     }
@@ -104,7 +104,7 @@ public sealed class ContentQueries(
     /// <summary>
     /// Reads the names that people had when each form was entered. The form's papers print the same names.
     /// </summary>
-    private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesThenAsync(
+    private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesAtEntryAsync(
         StepSubmission[] submissions
     )
     {
@@ -121,7 +121,7 @@ public sealed class ContentQueries(
     /// A name from the past needs the note that distinguished it from namesakes at that time. Returns these notes for
     /// each entry that is older than the last correction of these people.
     /// </summary>
-    private async Task<Dictionary<int, DistinctNames>> NamesakesThenAsync(
+    private async Task<Dictionary<int, DistinctNames>> NamesakesAtEntryAsync(
         FoundCase found,
         Dictionary<int, IReadOnlyDictionary<PersonId, string>> people,
         ViewContext context
@@ -145,7 +145,7 @@ public sealed class ContentQueries(
         return distinct;
     }
 
-    private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesNowAsync(
+    private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> CurrentNamesAsync(
         StepSubmission[] submissions,
         ViewContext context
     )

@@ -20,7 +20,7 @@ internal sealed class ContentViews(
     private const int MaxOpinions = 5,
         MaxRecentSteps = 4;
 
-    public ContentView All()
+    public ContentView BuildAll()
     {
         var opening = Opening;
         var byContent = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.HasContent);
@@ -45,7 +45,7 @@ internal sealed class ContentViews(
         new(Heading(), RegisterFields(Opening), Opening is { } opening ? Describe(opening, brief) : null);
 
     /// <summary>Returns what was sent with one task, without later changes.</summary>
-    public ContentStepView? Sent(int workItem) =>
+    public ContentStepView? DescribeSent(int workItem) =>
         recorded.Steps.SelectMany(step => step.Submissions).LastOrDefault(submission => submission.WorkItem == workItem)
             is { } submission
             ? Describe(new RecordedStep(submission.Step, [submission]))
@@ -59,9 +59,9 @@ internal sealed class ContentViews(
             .Select(opinion => new SaidView(opinion.Words, opinion.By, opinion.Verdict, opinion.Agrees))
             .Distinct()
             .ToArray();
-        var last = recorded
+        var recentSteps = recorded
             .Steps.TakeLast(MaxRecentSteps)
-            .Select(step => $"{step.Last.StepName(context)} {DayWords(step.Last)}");
+            .Select(step => $"{step.Last.StepName(context)} {FormatDay(step.Last)}");
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(field => field is { Type: FieldType.File, Private: false })
                 .SelectMany(field => Describe(field, step.Last.Data, step.Last, []).Files)
@@ -81,7 +81,7 @@ internal sealed class ContentViews(
             dossier.Required,
             SubjectSection(brief: true),
             KeyStepViews(decisionStep),
-            string.Join(" → ", last)
+            string.Join(" → ", recentSteps)
         )
         {
             MoreSaid = Math.Max(0, opinions.Length - MaxOpinions),
@@ -95,7 +95,7 @@ internal sealed class ContentViews(
     }
 
     /// <summary>Returns what was filled in earlier, for a step that is not a decision. Null if nothing was filled in.</summary>
-    public EarlierView? Earlier(string step)
+    public EarlierView? DescribeEarlier(string step)
     {
         var subject = SubjectSection(brief: true);
         var keySteps = KeyStepViews(step);
@@ -105,13 +105,13 @@ internal sealed class ContentViews(
         return keySteps.Count == 0 && subject.Opening is null ? null : new EarlierView(subject, keySteps);
     }
 
-    private IReadOnlyList<ContentStepView> KeyStepViews(string at) =>
-        [.. ReturnsTo(at), .. KeySteps(at).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
+    private IReadOnlyList<ContentStepView> KeyStepViews(string currentStep) =>
+        [.. ReturnsTo(currentStep), .. KeySteps(currentStep).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
 
     /// <summary>A step that returned the case counts as not done. Its form is still shown, because it says what to correct.</summary>
-    private IEnumerable<ContentStepView> ReturnsTo(string at) =>
-        StepsBefore(at)
-            .Where(step => step.Last.ReturnTo == at)
+    private IEnumerable<ContentStepView> ReturnsTo(string currentStep) =>
+        StepsBefore(currentStep)
+            .Where(step => step.Last.ReturnTo == currentStep)
             .Select(step => Describe(step, brief: true))
             .Where(step => step is { Lapsed: true, Fields.Count: > 0 });
 
@@ -119,23 +119,23 @@ internal sealed class ContentViews(
     /// Returns the steps on which the decision is based: those that the workflow marks as key, or that have a key field. If the workflow
     /// marks none, returns all earlier steps.
     /// </summary>
-    private IEnumerable<RecordedStep> KeySteps(string at) =>
-        MarkedSteps(at) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
+    private IEnumerable<RecordedStep> KeySteps(string currentStep) =>
+        MarkedSteps(currentStep) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
             ? marked
-            : StepsBefore(at);
+            : StepsBefore(currentStep);
 
-    private IEnumerable<RecordedStep> MarkedSteps(string at) =>
-        StepsBefore(at)
+    private IEnumerable<RecordedStep> MarkedSteps(string currentStep) =>
+        StepsBefore(currentStep)
             .Where(step =>
                 step.Last.Node is HumanStep { AsksUnits: true }
                 || step.Last.Node!.Key
                 || step.Last.Fields.Any(field => field.Key)
             );
 
-    private IEnumerable<RecordedStep> StepsBefore(string at) =>
+    private IEnumerable<RecordedStep> StepsBefore(string currentStep) =>
         recorded
             .Steps.Reverse()
-            .Where(step => step is { HasContent: true, Last.Node: { Opens: false } node } && node.Id != at);
+            .Where(step => step is { HasContent: true, Last.Node: { Opens: false } node } && node.Id != currentStep);
 
     /// <param name="brief">leaves out identity fields and private fields, because no decision depends on them</param>
     public ContentStepView Describe(RecordedStep step, bool brief = false)
@@ -179,7 +179,7 @@ internal sealed class ContentViews(
             || isRepeated && submission.Node is { StandsAlone: true };
     }
 
-    private string DayWords(StepSubmission submission)
+    private string FormatDay(StepSubmission submission)
     {
         var day = submission.On.Print();
         return IsDayOfEntry(submission) ? context.Say($"(nhập ngày {day})", $"(entered on {day})") : day;
@@ -256,11 +256,11 @@ internal sealed class ContentViews(
         if (words.IsHidden(field, last))
             return null;
         var rows = Rows(field, last, earlier.FirstOrDefault(submission => submission.GetValue(field.Id) is not null));
-        var filled = Enumerable
+        var filledColumns = Enumerable
             .Range(0, field.Fields.Length)
             .Where(column => rows.Any(row => !row.Cells[column].IsNothing))
             .ToArray();
-        string[] totals = [.. filled.Select(column => words.TotalOf(field, field.Fields[column], last))];
+        string[] totals = [.. filledColumns.Select(column => words.TotalOf(field, field.Fields[column], last))];
         return rows.Count == 0
             ? null
             : new ContentFieldView(
@@ -268,8 +268,8 @@ internal sealed class ContentViews(
                 field.Type,
                 label,
                 null,
-                [.. filled.Select(column => context.Say(field.Fields[column].Label))],
-                [.. rows.Select(row => row with { Cells = [.. filled.Select(column => row.Cells[column])] })]
+                [.. filledColumns.Select(column => context.Say(field.Fields[column].Label))],
+                [.. rows.Select(row => row with { Cells = [.. filledColumns.Select(column => row.Cells[column])] })]
             )
             {
                 Totals = totals.Any(total => total.Length > 0) ? totals : [],

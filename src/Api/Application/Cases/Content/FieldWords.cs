@@ -40,7 +40,7 @@ internal sealed class FieldWords(
         )
         {
             var step = submission.Definition.Nodes.GetValueOrDefault(submission.Step) as HumanStep;
-            return context.Say(VoteSheetFields.OpenVoteAtSitting(step));
+            return context.Say(VoteSheetFields.OpenVoteNameAtSitting(step));
         }
         if (field.OptionsFrom is { } from && ChoiceLabel(from, value, submission) is { } chosen)
             return chosen;

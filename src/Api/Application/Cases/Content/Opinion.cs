@@ -63,7 +63,7 @@ internal sealed record Opinion(
                     && OpinionColumns(field.Fields) is var (choiceColumn, textColumn)
                 )
                     foreach (var row in submission.RowsOf(field))
-                        if (OfRow(field.Fields, choiceColumn, textColumn, row, step, words) is { } opinion)
+                        if (FromRow(field.Fields, choiceColumn, textColumn, row, step, words) is { } opinion)
                             yield return opinion;
 
             Opinion OpinionOf(string by, string quote, bool isComment) =>
@@ -78,7 +78,7 @@ internal sealed record Opinion(
             return [];
         return from row in Value.GetValue(record, "answers").Items.OfType<ObjectValue>()
             from answer in consultation.Answers
-            where answer.Id == Value.GetValue(row.Json, GivenAnswer.Answer).Print()
+            where answer.Id == Value.GetValue(row.Json, GivenAnswer.AnswerKey).Print()
             let agrees = answer.Id == consultation.Answers[0].Id
             let text = string.Join(
                 "; ",
@@ -91,7 +91,7 @@ internal sealed record Opinion(
             select new Opinion(
                 step,
                 submission.Entry,
-                Value.GetValue(row.Json, GivenAnswer.By).Print(),
+                Value.GetValue(row.Json, GivenAnswer.WhoKey).Print(),
                 context.Say(answer.Label),
                 agrees,
                 text.Length > 0 ? text : null,
@@ -115,7 +115,7 @@ internal sealed record Opinion(
         return choiceColumn < 0 ? null : (choiceColumn, textColumn);
     }
 
-    private static Opinion? OfRow(
+    private static Opinion? FromRow(
         ImmutableArray<Field> columns,
         int choiceColumn,
         int textColumn,

@@ -95,7 +95,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
     public static RecordedContent From(
         IEnumerable<CaseEntry> entries,
         Definition latest,
-        Func<string, Definition?> versions,
+        Func<string, Definition?> findVersion,
         Language language
     )
     {
@@ -107,14 +107,14 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
         foreach (var @event in entry.Events)
         {
             if (HistorySentences.VersionIn(@event) is { } version)
-                definition = versions(version) ?? definition;
+                definition = findVersion(version) ?? definition;
             switch (@event)
             {
                 case SheetEntered entered:
                     unconfirmed[entered.WorkItem] = (entry, entered.Sheet.Comment);
                     break;
                 case WorkItemCompleted done:
-                    var (author, ownComment) = unconfirmed.GetValueOrDefault(done.WorkItem, (entry, null));
+                    var (author, authorComment) = unconfirmed.GetValueOrDefault(done.WorkItem, (entry, null));
                     submissions.Add(
                         new StepSubmission(entry, done.WorkItem, done.Step, done.Data, definition)
                         {
@@ -124,7 +124,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                                 entry.At
                             ),
                             Author = author,
-                            Commenter = ownComment is null ? entry : author,
+                            Commenter = authorComment is null ? entry : author,
                             IsAtSitting = done is { Sitting: not null, Body.Body: not Bodies.CellMeeting },
                             Outcome = done.Outcome,
                             Comment = done.Comment,
@@ -204,11 +204,11 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
         var steps = new List<RecordedStep>();
         foreach (var submission in submissions)
         {
-            var before = steps.FindLastIndex(step => step.Last.Step == submission.Step);
-            if (before >= 0 && (submission.IsCorrection || submission.Node is { StandsAlone: false }))
+            var previousIndex = steps.FindLastIndex(step => step.Last.Step == submission.Step);
+            if (previousIndex >= 0 && (submission.IsCorrection || submission.Node is { StandsAlone: false }))
             {
-                steps.Add(steps[before] with { Submissions = steps[before].Submissions.Add(submission) });
-                steps.RemoveAt(before);
+                steps.Add(steps[previousIndex] with { Submissions = steps[previousIndex].Submissions.Add(submission) });
+                steps.RemoveAt(previousIndex);
             }
             else
             {

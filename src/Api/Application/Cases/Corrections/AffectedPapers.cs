@@ -85,7 +85,7 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
     /// </summary>
     private static bool IsAmbiguous(StepCorrected correction, Definition definition)
     {
-        var changed = FormFields.Differing(correction.Before, correction.Data);
+        var changed = FormFields.FindDifferingIds(correction.Before, correction.Data);
         var fields = PrivateFields.FieldsOf(correction.Step, definition).Where(field => changed.Contains(field.Id));
         var otherLabels =
             from step in definition.HumanSteps
@@ -101,17 +101,17 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
     /// <summary>Where a text was left empty and then typed into the paper's blank, the paper states what was typed.</summary>
     private static JsonElement WithFilledBlanks(StepCorrected correction, CasePaper paper, FoundCase found)
     {
-        var typed = TypedTexts.For(paper, found.Entries, PaperPrinter.AsOf(found.Entries, paper.Entry));
-        var ofStep = paper.Step == correction.Step ? TypedTexts.OfStep : $"{BlankIds.Prefix}{correction.Step}.";
+        var typed = TypedTexts.For(paper, found.Entries, PaperPrinter.StateAfterEntry(found.Entries, paper.Entry));
+        var blankIdPrefix = paper.Step == correction.Step ? TypedTexts.StepPrefix : $"{BlankIds.Prefix}{correction.Step}.";
         var filled =
             from field in found.Definition.Step(correction.Step).Fields
             where field.Type is FieldType.Text or FieldType.LongText
             where
                 Value.GetValue(correction.Before, field.Id).IsEmpty
                 && !Value.GetValue(correction.Data, field.Id).IsEmpty
-            let words = typed.GetValueOrDefault(ofStep + field.Id)
+            let words = typed.GetValueOrDefault(blankIdPrefix + field.Id)
             where words is not null && words != BlankIds.LeftBlank
             select KeyValuePair.Create(field.Id, words);
-        return FormFields.Over(correction.Before, JsonSerializer.SerializeToElement(filled.ToDictionary()));
+        return FormFields.Overlay(correction.Before, JsonSerializer.SerializeToElement(filled.ToDictionary()));
     }
 }

@@ -25,7 +25,7 @@ public sealed class CorrectionCommands(
     ViewContexts views
 )
 {
-    private const string ChangesPaper = "correction-changes-paper";
+    private const string ChangesPaperCode = "correction-changes-paper";
 
     /// <summary>Previews a correction without saving it.</summary>
     public async Task<Result<CorrectionPreview>> PreviewAsync(
@@ -37,7 +37,7 @@ public sealed class CorrectionCommands(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return Refusal.NoSuchCase;
-        var proposal = await TryAsync(viewer, found, correction);
+        var proposal = await DryRunAsync(viewer, found, correction);
         if (proposal.IsRefused)
             return proposal.Refusal;
         if (await RefusalOfPapersAsync(proposal.Value, found, viewer) is { } refusal)
@@ -53,10 +53,10 @@ public sealed class CorrectionCommands(
     )
     {
         var preview = await queries.PreviewAsync(proposal, found, context);
-        var ofMeeting = await followUps.OfMeetingAsync(proposal, found, context);
-        if (ofMeeting.Refusal is { } refusal)
+        var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(proposal, found, context);
+        if (meetingFollowUp.Refusal is { } refusal)
             return refusal;
-        var (_, words) = await followUps.InOtherCasesAsync(ofMeeting, found.State, proposal.To.IsEmpty, context);
+        var (_, words) = await followUps.PrepareOtherCasesAsync(meetingFollowUp, found.State, proposal.To.IsEmpty, context);
         return preview with { Follows = [.. preview.Follows, .. words] };
     }
 
@@ -72,7 +72,7 @@ public sealed class CorrectionCommands(
             return new RunResult.NotFound();
         var command = await CommandWithConsentAsync(viewer, found, correction);
         // the engine's refusals are left to the runner, which first checks whether it has already answered this request
-        var (proposal, _) = await TryAsync(viewer, found, command);
+        var (proposal, _) = await DryRunAsync(viewer, found, command);
         return await RefusalOfPapersAsync(proposal, found, viewer) is { } refusal
             ? new RunResult.Refused(refusal)
             : await WriteAsync(viewer, found, command, proposal, [], idempotency);
@@ -88,18 +88,18 @@ public sealed class CorrectionCommands(
         );
 
     /// <summary>Returns the correction that the viewer's consent would write; null if it would write none.</summary>
-    internal async Task<CorrectionProposed?> TryAgreeingAsync(Viewer viewer, FoundCase found, string step)
+    internal async Task<CorrectionProposed?> DryRunAgreementAsync(Viewer viewer, FoundCase found, string step)
     {
         var agree = new AnswerCorrection(step, Agrees: true, Reason: null) { By = ActorOf(viewer, found) };
-        return (await TryAsync(viewer, found, agree)).Value;
+        return (await DryRunAsync(viewer, found, agree)).Value;
     }
 
     /// <summary>Asks the engine what a correction would do. Papers are not looked at.</summary>
-    internal async Task<Result<CorrectionProposed>> TryAsync(
+    internal async Task<Result<CorrectionProposed>> DryRunAsync(
         Viewer viewer,
         FoundCase found,
         StepCorrection correction
-    ) => await TryAsync(viewer, found, await CommandWithConsentAsync(viewer, found, correction));
+    ) => await DryRunAsync(viewer, found, await CommandWithConsentAsync(viewer, found, correction));
 
     /// <summary>
     /// Returns the requested change, even if it would change a decision and so needs the step to be redone.
@@ -146,10 +146,10 @@ public sealed class CorrectionCommands(
             By = ActorOf(viewer, found),
             Date = original.Date,
             GivenNumber = await signing.IssuesNationallyAsync(original.Issuer)
-                ? Spelling.Figures(request.Number)
+                ? Spelling.NormalizeDigits(request.Number)
                 : null,
         };
-        var closing = await followUps.ClosingRequestsAsync(viewer, id, paper, command, question);
+        var closing = await followUps.CommandsToCloseRequestsAsync(viewer, id, paper, command, question);
         return await WriteAsync(viewer, found, command, proposal: null, closing, idempotency);
     }
 
@@ -166,13 +166,13 @@ public sealed class CorrectionCommands(
         Idempotency? idempotency
     )
     {
-        var (proposal, _) = await TryAsync(viewer, found, command);
+        var (proposal, _) = await DryRunAsync(viewer, found, command);
         if (proposal is not { Reopens: false, To.IsEmpty: true })
             return await WriteAsync(viewer, found, command, proposal, [], idempotency);
-        var papers = await followUps.AffectedAsync(proposal, found, viewer);
+        var papers = await followUps.ListAffectedPapersAsync(proposal, found, viewer);
         var context = views.Context(viewer, Language.Vietnamese);
-        var ofPapers = await followUps.PrepareAsync(papers, proposal.Correction, found, context);
-        var companions = ofPapers.SelectMany(followUp => followUp.Commands);
+        var paperFollowUps = await followUps.PrepareAsync(papers, proposal.Correction, found, context);
+        var companions = paperFollowUps.SelectMany(followUp => followUp.Commands);
         return await WriteAsync(viewer, found, command, proposal, companions, idempotency);
     }
 
@@ -188,16 +188,16 @@ public sealed class CorrectionCommands(
     {
         var id = found.State.Id;
         var context = views.Context(viewer, Language.Vietnamese);
-        var ofMeeting = proposal is null ? new() : await followUps.OfMeetingAsync(proposal, found, context);
-        if (ofMeeting.Refusal is { } refusal)
+        var meetingFollowUp = proposal is null ? new() : await followUps.PrepareMeetingFollowUpAsync(proposal, found, context);
+        if (meetingFollowUp.Refusal is { } refusal)
             return new RunResult.Refused(refusal);
-        var (toOthers, _) = proposal is { To.IsEmpty: true }
-            ? await followUps.InOtherCasesAsync(ofMeeting, found.State, isAgreed: true, context)
+        var (commandsToOtherCases, _) = proposal is { To.IsEmpty: true }
+            ? await followUps.PrepareOtherCasesAsync(meetingFollowUp, found.State, isAgreed: true, context)
             : ([], []);
         var (result, _) = await runner.RunUnlessFirstRefusedAsync(
             id,
             command,
-            [.. toOthers, .. companions.Select(next => (id, next))],
+            [.. commandsToOtherCases, .. companions.Select(next => (id, next))],
             idempotency
         );
         if (result is RunResult.Done && proposal is not null)
@@ -206,7 +206,7 @@ public sealed class CorrectionCommands(
     }
 
     /// <summary>Dry-runs a command and returns its correction as a proposal. A correction that applies at once has no approvers.</summary>
-    private async Task<Result<CorrectionProposed>> TryAsync(Viewer viewer, FoundCase found, Command command)
+    private async Task<Result<CorrectionProposed>> DryRunAsync(Viewer viewer, FoundCase found, Command command)
     {
         var decision = await dryRuns.TryAsync(found.State, command);
         if (decision is not Accepted { Events: var events, State: var after })
@@ -248,13 +248,13 @@ public sealed class CorrectionCommands(
 
     /// <summary>Refuses while a numbered paper states the wrong value. A reopening voids such papers instead.</summary>
     private async Task<Refusal?> RefusalOfPapersAsync(CorrectionProposed? proposal, FoundCase found, Viewer viewer) =>
-        proposal is { Reopens: false } && await followUps.AffectedAsync(proposal, found, viewer) is [var first, ..]
+        proposal is { Reopens: false } && await followUps.ListAffectedPapersAsync(proposal, found, viewer) is [var first, ..]
             ? StatedInPaper(first.Paper)
             : null;
 
     private static Refusal StatedInPaper(CasePaper paper) =>
         new(
-            ChangesPaper,
+            ChangesPaperCode,
             $"Nội dung này đã ghi trong {paper.Definition.Name.Vi} số {paper.Number}. "
                 + "Đề nghị ban hành văn bản đính chính, hoặc đề nghị cấp trên mở lại hồ sơ từ bước này.",
             $"This information appears in {paper.Definition.Name.En} no. {paper.Number}. Issue a correction, "
@@ -273,10 +273,10 @@ public sealed class CorrectionCommands(
             || RightsOf(viewer, found).IsOfficerAbove(command.Step)
         )
             return command;
-        if ((await TryAsync(viewer, found, command)).Value is not { To.IsEmpty: true } alone)
+        if ((await DryRunAsync(viewer, found, command)).Value is not { To.IsEmpty: true } immediateCorrection)
             return command;
-        var ofMeeting = await followUps.OfMeetingAsync(alone, found, views.Context(viewer, Language.Vietnamese));
-        return command with { NeedsConsent = ofMeeting.Followers.Count > 0 };
+        var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(immediateCorrection, found, views.Context(viewer, Language.Vietnamese));
+        return command with { NeedsConsent = meetingFollowUp.Followers.Count > 0 };
     }
 
     private CorrectionRights RightsOf(Viewer viewer, FoundCase found) =>
@@ -285,7 +285,7 @@ public sealed class CorrectionCommands(
     private CorrectStep CommandOf(Viewer viewer, FoundCase found, StepCorrection correction)
     {
         var (step, data, reason) = correction;
-        var sent = RightsOf(viewer, found).SentAt(step);
+        var sent = RightsOf(viewer, found).FindSentForm(step);
         var allowed = sent is null ? [] : CorrectionAccess.CorrectableFields(found, sent, viewer);
         // the engine answers that a paper's number or date needs its step to be done again
         if (sent is not null && found.Definition.Step(sent.Done.Step).Issues is { Rows: null } paper)

@@ -62,9 +62,9 @@ public sealed class CorrectionQueries(
         var rights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         if (rights.RefusalToCorrect(step) is not null)
             return null;
-        var sent = rights.SentAt(step)!;
+        var sent = rights.FindSentForm(step)!;
         var (state, item) = AsIfOpen(found, sent);
-        var data = typed is { } shown ? FormFields.Over(sent.Data, shown) : sent.Data;
+        var data = typed is { } shown ? FormFields.Overlay(sent.Data, shown) : sent.Data;
         var offer = await dryRuns.OfferAsync(
             state,
             item.Id,
@@ -81,7 +81,7 @@ public sealed class CorrectionQueries(
             found.Definition,
             await namesakes.MarkAsync(offer, context),
             draft,
-            demo: false,
+            withExamples: false,
             found.Definition.SecretSteps(),
             context
         );
@@ -97,7 +97,7 @@ public sealed class CorrectionQueries(
         var rights = CorrectionAccess.RightsOf(viewer.Person, found, views.Context(viewer, Language.Vietnamese));
         var offered =
             from step in rights.Correctable
-            from field in OfferedFields(found, rights.SentAt(step)!, viewer)
+            from field in OfferedFields(found, rights.FindSentForm(step)!, viewer)
             select (Step: step, Field: field);
         return offered.ToLookup(pair => pair.Step, pair => pair.Field);
     }
@@ -198,15 +198,15 @@ public sealed class CorrectionQueries(
             Members = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context)),
         };
         var follows = new List<string>();
-        var was = ResultOf(visit?.Vote, visit?.Words);
-        var now = ResultOf(correction.Vote, correction.Words);
-        if (now is not null)
-            follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
+        var oldResult = ResultOf(visit?.Vote, visit?.Words);
+        var newResult = ResultOf(correction.Vote, correction.Words);
+        if (newResult is not null)
+            follows.Add(newResult == oldResult ? context.Say($"Không đổi: {newResult.Vi}", $"Unchanged: {newResult.En}") : context.Say(newResult));
         if (MeetingWords.OrderWarning(found.State, found.Definition, correction, context) is { } warning)
             follows.Add(warning);
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Describe(effect, context))));
         // a suggestion is visible only to the post that it is addressed to
-        var obsolete = await suggestionFinder.ObsoleteAsync(proposal.Effects, context.Now);
+        var obsolete = await suggestionFinder.FindObsoleteAsync(proposal.Effects, context.Now);
         var posts = context.Viewer.Posts.Select(post => (post.Organisation, post.Role)).ToHashSet();
         foreach (
             var suggestion in obsolete.Where(suggestion => posts.Contains((suggestion.Organisation, suggestion.Role)))
@@ -257,7 +257,7 @@ public sealed class CorrectionQueries(
         // a part's form depends on the earlier parts, for example on the names that remain for this ballot
         if (item.Part is not null)
         {
-            var before = PaperPrinter.AsOf(found.Entries, sent.Entry.Number - 1);
+            var before = PaperPrinter.StateAfterEntry(found.Entries, sent.Entry.Number - 1);
             return (before with { WorkItems = before.WorkItems.SetItem(item.Id, item) }, item);
         }
         var state = found.State with

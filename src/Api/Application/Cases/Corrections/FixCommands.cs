@@ -24,8 +24,8 @@ public sealed class FixCommands(
     );
 
     /// <summary>Returns the refusal, or null when it is done.</summary>
-    /// <param name="shown">the method that the viewer has confirmed; any other is refused</param>
-    public async Task<Refusal?> FixAsync(Viewer viewer, CaseId id, StepCorrection correction, FixMethod shown)
+    /// <param name="confirmedMethod">the method that the viewer has confirmed; any other is refused</param>
+    public async Task<Refusal?> FixAsync(Viewer viewer, CaseId id, StepCorrection correction, FixMethod confirmedMethod)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return Refusal.NoSuchCase;
@@ -33,7 +33,7 @@ public sealed class FixCommands(
         if (planResult.IsRefused)
             return planResult.Refusal;
         var plan = planResult.Value;
-        if (plan.Way != shown || plan.Way == FixMethod.Ask)
+        if (plan.Way != confirmedMethod || plan.Way == FixMethod.Ask)
             return PlanChanged;
         if (plan.Item is { } item)
             return (

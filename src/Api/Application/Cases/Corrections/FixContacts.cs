@@ -40,7 +40,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
             "Hồ sơ này lập nhầm. Đề nghị đồng chí mở hồ sơ, bấm “Sửa” và hủy hồ sơ.",
             "This case was opened by mistake. Please open it, click “Correct” and discard it."
         );
-        return await HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret: false);
+        return await AddContactsAsync(found, context, new(why, [], [], request), MayFix, isSecret: false);
 
         bool MayFix(PersonId person) => UndoCommands.RightsOf(person, found, context).MayDiscard;
     }
@@ -71,7 +71,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
                 + $"{Truncate(affected.Right)}"
         );
         var isSecret = IsSecret(step, found) || IsSecret(affected.Paper.Step, found);
-        return HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret);
+        return AddContactsAsync(found, context, new(why, [], [], request), MayFix, isSecret);
 
         bool MayFix(PersonId person) => MayCorrect(person, affected.Paper, found, context);
     }
@@ -95,7 +95,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
             ),
             .. changes.Select(change => $"{change.Label}: {Truncate(change.Was)} → {Truncate(change.Now)}"),
         ];
-        return HelpAsync(
+        return AddContactsAsync(
             found,
             context,
             new(why, [], [], string.Join('\n', lines)),
@@ -119,7 +119,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
 
     /// <summary>Adds the people who can make the correction.</summary>
     /// <param name="isSecret">the request is about a restricted step, which not every reader of the case may know</param>
-    private async Task<FixHelp> HelpAsync(
+    private async Task<FixHelp> AddContactsAsync(
         FoundCase found,
         ViewContext context,
         FixHelp help,
@@ -179,10 +179,10 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
     private static IEnumerable<Position> OfficialsWho(Func<PersonId, bool> mayFix, FoundCase found, ViewContext context)
     {
         var directory = context.Organisations;
-        var own = found.State.Organisation;
+        var caseOrganisation = found.State.Organisation;
         return directory
-            .AncestorsAt(own, context.Today)
-            .Prepend(own)
+            .AncestorsAt(caseOrganisation, context.Today)
+            .Prepend(caseOrganisation)
             .SelectMany(place => directory.AllPostsAt(place).OrderBy(post => post.Id))
             .Where(post => post.Covers(context.Today) && post.Person != context.Viewer.Person && mayFix(post.Person))
             .DistinctBy(post => post.Person);

@@ -46,23 +46,23 @@ public sealed class FixPlanner(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return [];
         var context = views.Context(viewer, language);
-        if (await corrections.TryAgreeingAsync(viewer, found, step) is not { } agreed)
+        if (await corrections.DryRunAgreementAsync(viewer, found, step) is not { } agreed)
             return [];
-        var papers = agreed.Reopens ? [] : await followUps.AffectedAsync(agreed, found, viewer);
-        var ofPapers = await followUps.PrepareAsync(papers, agreed.Correction, found, context);
-        var ofMeeting = await followUps.OfMeetingAsync(agreed, found, context);
-        if (ofMeeting.Refusal is { } refusal)
+        var papers = agreed.Reopens ? [] : await followUps.ListAffectedPapersAsync(agreed, found, viewer);
+        var paperFollowUps = await followUps.PrepareAsync(papers, agreed.Correction, found, context);
+        var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(agreed, found, context);
+        if (meetingFollowUp.Refusal is { } refusal)
             return [context.Say(refusal.Sentence)];
-        var (_, ofOthers) = await followUps.InOtherCasesAsync(ofMeeting, found.State, isAgreed: true, context);
-        return [.. ofOthers, .. ofPapers.Select(followUp => followUp.Words)];
+        var (_, otherCaseEffects) = await followUps.PrepareOtherCasesAsync(meetingFollowUp, found.State, isAgreed: true, context);
+        return [.. otherCaseEffects, .. paperFollowUps.Select(followUp => followUp.Words)];
     }
 
     internal async Task<Result<FixPlan>> PlanAsync(StepCorrection correction, FoundCase found, ViewContext context)
     {
         if (correction.Reopens)
             return await PlanRedoAsync(correction, found, context);
-        var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
-        if (refusal?.Code == CorrectStep.Decides)
+        var (proposal, refusal) = await corrections.DryRunAsync(context.Viewer, found, correction);
+        if (refusal?.Code == CorrectStep.ChangesOutcomeCode)
             return await PlanRedoAsync(correction with { Reopens = true }, found, context);
         if (refusal is not null && refusal.Code != Refusal.NotAllowed.Code)
             return refusal;
@@ -97,18 +97,18 @@ public sealed class FixPlanner(
         var (preview, refusal) = await corrections.PreviewAsync(proposal, found, context);
         if (preview is null)
             return refusal!;
-        var papers = await followUps.AffectedAsync(proposal, found, context.Viewer);
+        var papers = await followUps.ListAffectedPapersAsync(proposal, found, context.Viewer);
         if (!proposal.To.IsEmpty)
         {
-            var later = papers.Select(affected => PaperFollowUps.AfterApproval(affected, context).Words);
-            var proposed = new FixPlan(FixMethod.Propose, preview with { Follows = [.. preview.Follows, .. later] });
+            var effectsAfterApproval = papers.Select(affected => PaperFollowUps.AfterApproval(affected, context).Words);
+            var proposed = new FixPlan(FixMethod.Propose, preview with { Follows = [.. preview.Follows, .. effectsAfterApproval] });
             return proposed with { NeedsConsent = correction.NeedsConsent };
         }
 
-        var ofPapers = await followUps.PrepareAsync(papers, proposal.Correction, found, context);
-        if (!correction.NeedsConsent && ofPapers.Exists(followUp => followUp.IsOfOthers))
+        var paperFollowUps = await followUps.PrepareAsync(papers, proposal.Correction, found, context);
+        if (!correction.NeedsConsent && paperFollowUps.Exists(followUp => followUp.IsOfOthers))
             return await PlanAsync(correction with { NeedsConsent = true }, found, context);
-        string[] follows = [.. preview.Follows, .. ofPapers.Select(followUp => followUp.Words)];
+        string[] follows = [.. preview.Follows, .. paperFollowUps.Select(followUp => followUp.Words)];
         return new FixPlan(FixMethod.Correct, preview with { Follows = follows });
     }
 
@@ -117,7 +117,7 @@ public sealed class FixPlanner(
     {
         if (await PlanTakeBackAsync(correction, found, context) is { } takeBack)
             return takeBack;
-        var proposal = await corrections.TryAsync(context.Viewer, found, correction);
+        var proposal = await corrections.DryRunAsync(context.Viewer, found, correction);
         if (!proposal.IsRefused)
         {
             var method = proposal.Value.To.IsEmpty ? FixMethod.Reopen : FixMethod.ProposeReopening;
@@ -128,13 +128,13 @@ public sealed class FixPlanner(
             return proposal.Refusal;
 
         var step = correction.Step;
-        if (found.State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } open)
+        if (found.State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } openTask)
         {
             var stillOpen = context.Say(
                 "Bước này chưa xong. Người đang xử lý hoặc người đã nhập sửa được.",
                 "This step is not done yet. Its assignee, or whoever entered it, can correct it."
             );
-            return await PlanRequestAsync(correction, stillOpen, person => IsWorkingOn(person, open), found, context);
+            return await PlanRequestAsync(correction, stillOpen, person => IsWorkingOn(person, openTask), found, context);
         }
 
         var isAuthor = IsResponsible(context.Viewer.Person);
@@ -159,7 +159,7 @@ public sealed class FixPlanner(
         bool IsResponsible(PersonId person)
         {
             var rights = CorrectionAccess.RightsOf(person, found, context);
-            return rights.SentAt(step) is { } sent && rights.AnswersFor(sent);
+            return rights.FindSentForm(step) is { } sent && rights.IsResponsibleFor(sent);
         }
     }
 
@@ -178,7 +178,7 @@ public sealed class FixPlanner(
             return null;
         // a second person would get back only the confirmation, which has no fields
         var isConfirmed =
-            CorrectionAccess.RightsOf(context.Viewer.Person, found, context).SentAt(correction.Step)?.Entered
+            CorrectionAccess.RightsOf(context.Viewer.Person, found, context).FindSentForm(correction.Step)?.Entered
             is not null;
         if (isConfirmed && HasValues(correction))
             return null;
@@ -188,7 +188,7 @@ public sealed class FixPlanner(
             return null;
 
         var stopped = @case
-            .WorkItems.Values.Where(item => !((Accepted)decision).State.Waits(item.Id) && item.Step != correction.Step)
+            .WorkItems.Values.Where(item => !((Accepted)decision).State.IsWorkItemOpen(item.Id) && item.Step != correction.Step)
             .Select(item => CaseLabels.Step(item.Step, found.Definition, context).Name)
             .Select(name =>
                 context.Say($"Bước “{name}” chờ đến khi đồng chí gửi lại.", $"“{name}” is on hold until you resubmit.")

@@ -42,7 +42,7 @@ internal sealed class MeetingFollowUp
 public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRuns)
 {
     /// <summary>What the records of one day have in common, even if they are on no shared sheet.</summary>
-    private static readonly string[] OfDay =
+    private static readonly string[] SameDayFields =
     [
         VoteSheetFields.MeetingDate,
         VoteSheetFields.Place,
@@ -67,15 +67,15 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             await plan.AddVotesAsync(own, correction);
         if (meeting is not null)
             await plan.AddMeetingAsync(meeting);
-        if (plan.Changes(own.Node.Together?.CommonFields ?? []))
+        if (plan.ChangesAnyOf(own.Node.Together?.CommonFields ?? []))
         {
             var (final, waiting) = await records.OnSameMinutesAsync(own, found, context);
             foreach (var row in waiting)
-                plan.Refuse(row, CorrectStep.Unconfirmed);
+                plan.Refuse(row, CorrectStep.ResultUnconfirmed);
             foreach (var row in final)
                 await plan.AddCopyAsync(row, own.Node.Together!.CommonFields);
         }
-        if (plan.Changes([.. OfDay, MeetingFields.Roll]))
+        if (plan.ChangesAnyOf([.. SameDayFields, MeetingFields.Roll]))
             await plan.AddSameDayAsync(await records.OnSameDayAsync(own, context.Viewer));
         if (proposal.Reopens)
             return plan.Result;
@@ -92,18 +92,18 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         CaseDryRun dryRuns,
         StepCorrected correction,
         ViewContext context,
-        MeetingStep own
+        MeetingStep correctedStep
     )
     {
-        private readonly string[] changed = FormFields.Differing(correction.Before, correction.Data);
-        private readonly HashSet<(CaseId, string)> seen = [own.Key];
+        private readonly string[] changedFields = FormFields.FindDifferingIds(correction.Before, correction.Data);
+        private readonly HashSet<(CaseId, string)> seen = [correctedStep.Key];
 
         /// <summary>What the meeting itself records, with its roll if it has one.</summary>
-        private JsonElement held = VoteSheetFields.MeetingOf(correction.Data, correction.Record);
+        private JsonElement meetingData = VoteSheetFields.MeetingOf(correction.Data, correction.Record);
 
         public MeetingFollowUp Result { get; } = new();
 
-        public bool Changes(IEnumerable<string> fields) => changed.Intersect(fields).Any();
+        public bool ChangesAnyOf(IEnumerable<string> fields) => changedFields.Intersect(fields).Any();
 
         public void AddLater(MeetingStep[] votes) => Result.Later.AddRange(votes.Where(vote => seen.Add(vote.Key)));
 
@@ -124,7 +124,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                     correction.Reason,
                     ActorIn(vote)
                 );
-                if (seen.Add(vote.Key) && await TryAsync(vote, command!) is { } refusal)
+                if (seen.Add(vote.Key) && await TryAddFollowerAsync(vote, command!) is { } refusal)
                     Refuse(vote, refusal);
             }
         }
@@ -135,8 +135,8 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         /// </summary>
         public async Task AddMeetingAsync(MeetingStep meeting)
         {
-            held = VoteSheetFields.MeetingOf(meeting.Visit.Data, meeting.Visit.Record);
-            var fields = changed
+            meetingData = VoteSheetFields.MeetingOf(meeting.Visit.Data, meeting.Visit.Record);
+            var fields = changedFields
                 .Intersect(SittingFields.Shared)
                 .Intersect(meeting.Node.Fields.Select(field => field.Id));
             var values = new JsonObject();
@@ -149,7 +149,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                     && was == Value.GetValue(meeting.Visit.Data, GradedFields.StandIn).Whole;
                 values[isStandIn ? GradedFields.StandIn : field] = Value.GetValue(correction.Data, field).ToJson();
             }
-            if (seen.Add(meeting.Key) && await TryAsync(meeting, CommandOf(meeting, values)) is { } refusal)
+            if (seen.Add(meeting.Key) && await TryAddFollowerAsync(meeting, CommandOf(meeting, values)) is { } refusal)
                 Refuse(meeting, refusal);
         }
 
@@ -162,22 +162,22 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         {
             if (!seen.Add(other.Key))
                 return;
-            var facts = changed.Intersect(common).Intersect(FormFields.Differing(other.Visit.Data, correction.Data));
+            var facts = changedFields.Intersect(common).Intersect(FormFields.FindDifferingIds(other.Visit.Data, correction.Data));
             var differing = facts.Where(field => other.Node.Field(field) is not null).ToArray();
             var shared = differing
-                .Except(FormFields.Differing(other.Visit.Data, correction.Before))
+                .Except(FormFields.FindDifferingIds(other.Visit.Data, correction.Before))
                 .Where(field => !NamesSubject(other, field))
                 .ToArray();
-            var refusal = await TryAsync(other, CommandOf(other, ValuesOf(shared)));
+            var refusal = await TryAddFollowerAsync(other, CommandOf(other, ValuesOf(shared)));
             // people come and go, so a vote whose count does not fit keeps its number present
             if (refusal is not null && shared.Contains(VoteSheetFields.Present))
             {
                 shared = [.. shared.Except([VoteSheetFields.Present])];
-                refusal = await TryAsync(other, CommandOf(other, ValuesOf(shared)));
+                refusal = await TryAddFollowerAsync(other, CommandOf(other, ValuesOf(shared)));
             }
             if (refusal is not null)
                 Refuse(other, refusal);
-            else if (shared.Length < differing.Length || changed.Contains(MeetingFields.Roll))
+            else if (shared.Length < differing.Length || changedFields.Contains(MeetingFields.Roll))
                 Result.Unchanged.Add(other);
         }
 
@@ -194,13 +194,13 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             [
                 .. all.Where(other => !seen.Contains(other.Key)).OrderBy(other => other.Visit.Sitting is not null),
             ];
-            var linked = Result.Followers.Count;
+            var followerCountBefore = Result.Followers.Count;
             foreach (var other in others)
-                await AddCopyAsync(other, other.Visit.Sitting is null ? OfDay : OfDay.Except(SittingFields.FromRoll));
-            if (Result.Refusal is null || !changed.Contains(VoteSheetFields.MeetingDate))
+                await AddCopyAsync(other, other.Visit.Sitting is null ? SameDayFields : SameDayFields.Except(SittingFields.FromRoll));
+            if (Result.Refusal is null || !changedFields.Contains(VoteSheetFields.MeetingDate))
                 return;
             Result.Refusal = null;
-            Result.Followers.RemoveRange(linked, Result.Followers.Count - linked);
+            Result.Followers.RemoveRange(followerCountBefore, Result.Followers.Count - followerCountBefore);
             Result.Unchanged.AddRange(others);
         }
 
@@ -213,12 +213,12 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                     State = follower.Written.ApplyTo(follower.Record.State),
                 }
             );
-            var votes = corrected.Prepend(own with { State = correction.ApplyTo(own.State) });
-            foreach (var ofMeeting in votes.ToLookup(vote => vote.Visit.Sitting?.Case))
+            var votes = corrected.Prepend(correctedStep with { State = correction.ApplyTo(correctedStep.State) });
+            foreach (var meetingVotes in votes.ToLookup(vote => vote.Visit.Sitting?.Case))
             {
-                if (await records.MeetingOfAsync(ofMeeting.First(), context.Viewer) is not { } meeting)
+                if (await records.MeetingOfAsync(meetingVotes.First(), context.Viewer) is not { } meeting)
                     continue;
-                var results = ofMeeting.Select(vote => new ChangedVote(
+                var results = meetingVotes.Select(vote => new ChangedVote(
                     vote.State.Id,
                     vote.Visit.Sitting!.Item,
                     ItemResult.From(vote.Visit),
@@ -227,12 +227,12 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                 {
                     Reason = correction.Reason,
                 });
-                await TryAsync(meeting, new FollowVotes([.. results]) { By = ActorIn(meeting) });
+                await TryAddFollowerAsync(meeting, new FollowVotes([.. results]) { By = ActorIn(meeting) });
             }
         }
 
         /// <summary>Adds the record if the command changes it, and then the votes that it has taken. Returns the engine's refusal.</summary>
-        private async Task<Refusal?> TryAsync(MeetingStep other, Command command)
+        private async Task<Refusal?> TryAddFollowerAsync(MeetingStep other, Command command)
         {
             var decision = await dryRuns.TryAsync(other.State, command);
             if (decision is not Accepted accepted)
@@ -269,7 +269,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             {
                 By = ActorIn(other),
                 IsFollowUp = true,
-                SameDayMeeting = other.Visit.Sitting is null ? held : null,
+                SameDayMeeting = other.Visit.Sitting is null ? meetingData : null,
             };
 
         private Actor ActorIn(MeetingStep other) =>

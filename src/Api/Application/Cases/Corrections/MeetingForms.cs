@@ -26,13 +26,13 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
         if (state?.Visits.GetValueOrDefault(step)?.Body is null)
             return null;
         var context = views.Context(viewer, language);
-        var own = new MeetingStep(state, views.Definition(state), step);
-        if (await records.MeetingOfAsync(own, context.Viewer) is { } meeting)
+        var correctedStep = new MeetingStep(state, views.Definition(state), step);
+        if (await records.MeetingOfAsync(correctedStep, context.Viewer) is { } meeting)
         {
-            var roll = context.Say("Điểm danh, số người có mặt", "The attendance, or the number present");
-            return new(Body: "", Typed: null) { OtherRecords = [PartOf(meeting, roll, context)] };
+            var rollLabel = context.Say("Điểm danh, số người có mặt", "The attendance, or the number present");
+            return new(Body: "", Typed: null) { OtherRecords = [PartOf(meeting, rollLabel, context)] };
         }
-        if (own.AsSitting is not { } sitting)
+        if (correctedStep.AsSitting is not { } sitting)
             return null;
 
         var votes = await records.VotesOfAsync(sitting, context.Viewer);
@@ -46,15 +46,15 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
             {
                 Position = listed.Item.PlaceAt(listed.Index),
             }
-            select new ItemFormView(line, ItemTreatments.Own)
+            select new ItemFormView(line, ItemTreatments.Separate)
             {
                 Fields = CountsOf(vote, rows.GetValueOrDefault(line.Id), context),
             };
-        var count = context.Say("Số phiếu của một hồ sơ", "The votes on a case");
+        var countLabel = context.Say("Số phiếu của một hồ sơ", "The votes on a case");
         return new(sitting.Step.Body.Kind, Typed: null)
         {
             Votes = [.. counted],
-            OtherRecords = [.. votes.Select(vote => PartOf(vote, count, context))],
+            OtherRecords = [.. votes.Select(vote => PartOf(vote, countLabel, context))],
         };
     }
 
@@ -67,7 +67,7 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
         var counts = vote.Node.Fields.Where(field =>
             SittingFields.Counts.Contains(field.Id) && !Value.GetValue(recorded, field.Id).IsEmpty
         );
-        var values = FormSources.None with { Values = FormFields.Over(recorded, typed) };
+        var values = FormSources.None with { Values = FormFields.Overlay(recorded, typed) };
         return FieldViews.Build([.. counts.Select(field => field with { ShownWhen = null })], values, context);
     }
 }

@@ -53,7 +53,7 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         return [.. votes];
     }
 
-    /// <inheritdoc cref="MeetingStore.ToRestrictedVotesAsync"/>
+    /// <inheritdoc cref="MeetingStore.CommandsForRestrictedVotesAsync"/>
     internal async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
         MeetingStep meeting,
         StepCorrected written
@@ -61,19 +61,19 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         Sitting.Find(meeting.State, meeting.Definition) is { } sitting
         && sitting.Step.Id == meeting.Step
         && meeting.Visit.Body is { } seat
-            ? await meetings.ToRestrictedVotesAsync(sitting, seat, written.Before, written.Data, written.Reason)
+            ? await meetings.CommandsForRestrictedVotesAsync(sitting, seat, written.Before, written.Data, written.Reason)
             : [];
 
     /// <summary>Returns the steps on the same minutes of a shared sheet, and the rows of that sheet and day that are not final yet.</summary>
     internal async Task<(MeetingStep[] Final, MeetingStep[] Waiting)> OnSameMinutesAsync(
-        MeetingStep own,
+        MeetingStep correctedStep,
         FoundCase found,
         ViewContext context
     )
     {
         var minutes = CasePapers
             .List(found.Entries, found.Definition, context)
-            .Find(paper => paper.Entry == own.Visit.Number && ListMinutes.IsListMinutes(paper, found.Definition));
+            .Find(paper => paper.Entry == correctedStep.Visit.Number && ListMinutes.IsListMinutes(paper, found.Definition));
         if (minutes is null)
             return ([], []);
         var others = await listed.OthersAsync(minutes, found.State, found.Definitions, context.Viewer, context);
@@ -86,10 +86,10 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
             from state in others.Append(found.State)
             from item in state.WorkItems.Values
             where
-                item.Together is { } row && row.Sheet == own.Node.Together?.Sheet && row.Organisation == minutes.Issuer
+                item.Together is { } row && row.Sheet == correctedStep.Node.Together?.Sheet && row.Organisation == minutes.Issuer
             where
                 item.WaitingCount is { } count
-                && Value.GetValue(count, VoteSheetFields.MeetingDate).Day == own.Visit.EventDate
+                && Value.GetValue(count, VoteSheetFields.MeetingDate).Day == correctedStep.Visit.EventDate
             select new MeetingStep(state, views.Definition(state), item.Step);
         return ([.. final], [.. waiting]);
     }
@@ -98,18 +98,18 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
     /// Returns the steps that the same body has recorded for the same day, unless they belong to a different meeting.
     /// Restricted cases are left out.
     /// </summary>
-    internal async Task<MeetingStep[]> OnSameDayAsync(MeetingStep own, Viewer viewer)
+    internal async Task<MeetingStep[]> OnSameDayAsync(MeetingStep correctedStep, Viewer viewer)
     {
-        if (own.Visit is not { Body: { } seat, EventDate: var day } || WaitingVote.IsRestricted(own.State, own.Node))
+        if (correctedStep.Visit is not { Body: { } seat, EventDate: var day } || WaitingVote.IsRestricted(correctedStep.State, correctedStep.Node))
             return [];
         var scope = viewer.ForReads();
         var states = await cases.StatesAsync(scope, [.. await meetings.CasesOfDayAsync(scope, seat, day)]);
         var others =
             from state in states.Values
-            where state.Id != own.State.Id
+            where state.Id != correctedStep.State.Id
             from visit in state.Visits
             where visit.Value.Body == seat && visit.Value.EventDate == day && !visit.Value.Lapsed
-            where SameMeeting.Holds(own.Visit.Data, visit.Value.Data)
+            where SameMeeting.AreOneMeeting(correctedStep.Visit.Data, visit.Value.Data)
             let other = new MeetingStep(state, views.Definition(state), visit.Key)
             where !WaitingVote.IsRestricted(state, other.Node)
             orderby state.Number

@@ -30,7 +30,7 @@ internal static class MeetingWords
         foreach (var (record, _, written) in followUp.Followers)
             if (OrderWarning(record.State, record.Definition, written, context) is { } warning)
                 yield return warning;
-        foreach (var line in OfPapers(followUp.Followers, context))
+        foreach (var line in DescribePapers(followUp.Followers, context))
             yield return line;
         if (NamesOf(followUp.Later, context) is { Length: > 0 } later)
             yield return context.Say(
@@ -75,7 +75,7 @@ internal static class MeetingWords
             : null;
     }
 
-    private static IEnumerable<string> OfPapers(List<Follower> followers, ViewContext context)
+    private static IEnumerable<string> DescribePapers(List<Follower> followers, ViewContext context)
     {
         var papers =
             from follower in followers

@@ -26,10 +26,10 @@ public sealed class PaperFollowUps(
     SigningStore signing
 )
 {
-    internal Task<List<AffectedPaper>> AffectedAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
+    internal Task<List<AffectedPaper>> ListAffectedPapersAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
         affectedPapers.ListAsync(proposal, found, viewer);
 
-    internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
+    internal Task<MeetingFollowUp> PrepareMeetingFollowUpAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
         meetings.PrepareAsync(proposal, found, context);
 
     /// <summary>
@@ -37,9 +37,9 @@ public sealed class PaperFollowUps(
     /// changes.
     /// </summary>
     /// <param name="isAgreed">false for a proposal: who corrects a paper is decided when it is approved</param>
-    internal async Task<(List<(CaseId Case, Command Command)> Commands, List<string> Words)> InOtherCasesAsync(
+    internal async Task<(List<(CaseId Case, Command Command)> Commands, List<string> Words)> PrepareOtherCasesAsync(
         MeetingFollowUp meeting,
-        CaseState own,
+        CaseState correctedCase,
         bool isAgreed,
         ViewContext context
     )
@@ -47,19 +47,19 @@ public sealed class PaperFollowUps(
         var commands = meeting.Followers.ConvertAll(follower => (follower.Record.State.Id, follower.Command));
         var words = MeetingWords.Describe(meeting, context).ToList();
         // a paper that lists many cases is corrected once
-        var seen = own.Papers.ToHashSet();
+        var seen = correctedCase.Papers.ToHashSet();
         foreach (var (record, _, written) in meeting.Followers)
         {
             var numbered = record
                 .State.Papers.Where(paper => !paper.Lapsed)
-                .Except(record.State.Id == own.Id ? [] : seen)
+                .Except(record.State.Id == correctedCase.Id ? [] : seen)
                 .ToArray();
             if (
                 numbered.Length == 0
                 || await cases.FindAsync(context.Viewer.ForReads(), record.State.Id) is not { } found
             )
                 continue;
-            var affected = await AffectedAsync(new(written, [], []), found, context.Viewer);
+            var affected = await ListAffectedPapersAsync(new(written, [], []), found, context.Viewer);
             affected.RemoveAll(candidate => !numbered.Any(candidate.Paper.Is));
             seen.UnionWith(
                 numbered.Where(paper =>
@@ -89,7 +89,7 @@ public sealed class PaperFollowUps(
     }
 
     /// <summary>Returns the commands that close the requests which a correcting paper answers.</summary>
-    internal async Task<List<Command>> ClosingRequestsAsync(
+    internal async Task<List<Command>> CommandsToCloseRequestsAsync(
         Viewer viewer,
         CaseId id,
         string paper,
@@ -97,8 +97,8 @@ public sealed class PaperFollowUps(
         string? question
     )
     {
-        var shown = await requests.ToViewerAsync(viewer, id, paper, question);
-        return await requests.ClosingAsync(id, paper, correct, shown);
+        var shown = await requests.FindForViewerAsync(viewer, id, paper, question);
+        return await requests.CommandsToCloseAsync(id, paper, correct, shown);
     }
 
     /// <summary>
@@ -113,18 +113,18 @@ public sealed class PaperFollowUps(
     )
     {
         var by = Actors.FromViewer(context.Viewer, found.State.Organisation, context);
-        var byOwner = papers.ToLookup(affected =>
+        var byMayCorrect = papers.ToLookup(affected =>
             FixContacts.MayCorrect(context.Viewer.Person, affected.Paper, found, context)
         );
         var followUps = new List<PaperFollowUp>();
-        foreach (var affected in byOwner[true])
-            followUps.Add(await IssueAsync(affected, correction.Reason, by, found, context));
-        foreach (var affected in byOwner[false])
-            followUps.Add(await RequestAsync(affected, correction, by, found, context));
+        foreach (var affected in byMayCorrect[true])
+            followUps.Add(await PrepareIssueAsync(affected, correction.Reason, by, found, context));
+        foreach (var affected in byMayCorrect[false])
+            followUps.Add(await PrepareRequestAsync(affected, correction, by, found, context));
         return followUps;
     }
 
-    private async Task<PaperFollowUp> IssueAsync(
+    private async Task<PaperFollowUp> PrepareIssueAsync(
         AffectedPaper affected,
         string reason,
         Actor by,
@@ -151,7 +151,7 @@ public sealed class PaperFollowUps(
             Date = paper.Date,
         };
         return new(
-            [correct, .. await requests.ClosingAsync(found.State.Id, paper.Id, correct, shown: null)],
+            [correct, .. await requests.CommandsToCloseAsync(found.State.Id, paper.Id, correct, shown: null)],
             context.Say(
                 $"Ban hành ngay văn bản đính chính cho {name}, lấy số tiếp theo trong sổ. Đề nghị in và ký.",
                 $"A correction to {name} will be issued now, with the next number in the book. Print and sign it."
@@ -159,7 +159,7 @@ public sealed class PaperFollowUps(
         );
     }
 
-    private async Task<PaperFollowUp> RequestAsync(
+    private async Task<PaperFollowUp> PrepareRequestAsync(
         AffectedPaper affected,
         StepCorrected correction,
         Actor by,

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Cases.Corrections;
 public sealed partial class PaperRequests(CaseStore cases)
 {
     /// <summary>Reads the wrong and the right words from a request that somebody has typed.</summary>
-    public static PaperRequest Typed(string paper, string? text)
+    public static PaperRequest ParseTyped(string paper, string? text)
     {
         var words = WrongAndRight().Match(text ?? "").Groups;
         return new(paper, words["wrong"].Value.Trim(), words["right"].Value.Trim(), Reason: "");
@@ -20,11 +20,11 @@ public sealed partial class PaperRequests(CaseStore cases)
 
     /// <summary>Returns the open request to the viewer for this paper; null if there is none.</summary>
     /// <param name="question">the request that the viewer came from; null: the oldest</param>
-    public async Task<Exchange?> ToViewerAsync(Viewer viewer, CaseId id, string paper, string? question)
+    public async Task<Exchange?> FindForViewerAsync(Viewer viewer, CaseId id, string paper, string? question)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        return OpenFor(paper, found)
+        return OpenRequestsFor(paper, found)
             .Where(exchange => exchange.Question.Colleague == viewer.Person)
             .FirstOrDefault(exchange => question is null || exchange.Question.Id == question);
     }
@@ -34,22 +34,22 @@ public sealed partial class PaperRequests(CaseStore cases)
     /// people.
     /// </summary>
     /// <param name="shown">the request that filled the form; it counts as fulfilled even if the wording differs</param>
-    internal async Task<List<Command>> ClosingAsync(CaseId id, string paper, CorrectPaper correct, Exchange? shown)
+    internal async Task<List<Command>> CommandsToCloseAsync(CaseId id, string paper, CorrectPaper correct, Exchange? shown)
     {
         var whole = (await cases.FindAsync(ReadScope.ForSystem, id))!;
         var issued = new CorrectedWords(correct.Wrong?.Trim() ?? "", correct.Right?.Trim() ?? "");
         return
         [
-            .. OpenFor(paper, whole)
-                .Where(exchange => exchange.Question == shown?.Question || IsMet(exchange.Asked.Request!, issued))
+            .. OpenRequestsFor(paper, whole)
+                .Where(exchange => exchange.Question == shown?.Question || IsFulfilled(exchange.Asked.Request!, issued))
                 .Select(exchange => new ClosePaperRequest(exchange.Question.Id) { By = correct.By }),
         ];
     }
 
-    private static IEnumerable<Exchange> OpenFor(string paper, FoundCase found) =>
+    private static IEnumerable<Exchange> OpenRequestsFor(string paper, FoundCase found) =>
         Exchange.List(found.Entries).Where(exchange => exchange.IsOpen && exchange.Asked.Request?.Paper == paper);
 
-    private static bool IsMet(PaperRequest request, CorrectedWords issued)
+    private static bool IsFulfilled(PaperRequest request, CorrectedWords issued)
     {
         var wanted = new CorrectedWords(request.Wrong, request.Right).Rows();
         return request.Right.Length > 0 && wanted.All(change => CorrectedWords.AlreadyCover([issued], change));

@@ -106,7 +106,7 @@ internal static class CompleteRequests
         return new CompleteRequest(
             draft.Outcome,
             draft.Data,
-            draft.Dossier.ToDictionary(line => line.Key, line => line.Value.Request()),
+            draft.Dossier.ToDictionary(line => line.Key, line => line.Value.ToRequest()),
             draft.Comment,
             draft.ReturnTo,
             draft.ItemVersion

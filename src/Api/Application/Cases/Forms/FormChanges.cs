@@ -29,7 +29,7 @@ internal static class FormChanges
         [
             .. ChangedFields(correction, definition, seesPrivate)
                 .SelectMany(
-                    field => ByCell(field, correction.Before, correction.Data, context),
+                    field => CompareByCell(field, correction.Before, correction.Data, context),
                     (field, change) => change with { FieldId = field.Id }
                 )
                 .Where(change => change.Was != change.Now),
@@ -64,7 +64,7 @@ internal static class FormChanges
     ) =>
         [
             .. ChangedFields(correction, definition, seesPrivate: false)
-                .SelectMany(field => ByRow(field, correction.Before, correction.Data, context))
+                .SelectMany(field => CompareByRow(field, correction.Before, correction.Data, context))
                 .Where(change => change.Was != change.Now),
         ];
 
@@ -81,14 +81,14 @@ internal static class FormChanges
 
     private static IEnumerable<Field> ChangedFields(StepCorrected correction, Definition definition, bool seesPrivate)
     {
-        var changed = FormFields.Differing(correction.Before, correction.Data);
+        var changed = FormFields.FindDifferingIds(correction.Before, correction.Data);
         return PrivateFields
             .Visible(PrivateFields.FieldsOf(correction.Step, definition), seesPrivate)
             .Where(field => changed.Contains(field.Id))
-            .Select(field => SanctionWords.Neutral(field, definition));
+            .Select(field => SanctionWords.WithNeutralLabel(field, definition));
     }
 
-    private static IEnumerable<FormChange> ByCell(
+    private static IEnumerable<FormChange> CompareByCell(
         Field field,
         JsonElement before,
         JsonElement after,
@@ -111,7 +111,7 @@ internal static class FormChanges
         return from index in Enumerable.Range(0, was.Length)
             let row = LabelOfRow(index)
             from column in field.Fields
-            select CompareCell(InColumn(row, column, context), column, was[index], now[index], context);
+            select CompareCell(CellLabel(row, column, context), column, was[index], now[index], context);
 
         // a row that begins with a choice, such as a grade, is labelled with that choice
         string LabelOfRow(int index)
@@ -138,20 +138,20 @@ internal static class FormChanges
             var label = $"{context.Say(field.Label)}: {context.NameOf(member)}";
             if (was[member].ToArray() is not [var oldRow] || now[member].ToArray() is not [var newRow])
             {
-                yield return new(label, Rows(was[member]), Rows(now[member]));
+                yield return new(label, DescribeRows(was[member]), DescribeRows(now[member]));
                 continue;
             }
             foreach (var column in columns)
             {
-                var cell = NeedsName(column) ? InColumn(label, column, context) : label;
+                var cell = NeedsColumnName(column) ? CellLabel(label, column, context) : label;
                 yield return CompareCell(cell, column, oldRow, newRow, context);
             }
         }
 
         // a choice right after the name, such as "present", needs no column name
-        bool NeedsName(Field column) => column.Id != columns[0].Id || column.Type != FieldType.Choice;
+        bool NeedsColumnName(Field column) => column.Id != columns[0].Id || column.Type != FieldType.Choice;
 
-        string Rows(IEnumerable<JsonElement> rows)
+        string DescribeRows(IEnumerable<JsonElement> rows)
         {
             if (!rows.Any())
                 return context.Say("Không có tên", "Not listed");
@@ -160,12 +160,12 @@ internal static class FormChanges
                 from column in columns
                 where !Value.GetValue(row, column.Id).IsEmpty
                 let words = PrintValues([column], row, context)
-                select NeedsName(column) ? $"{context.Say(column.Label)}: {words}" : words;
+                select NeedsColumnName(column) ? $"{context.Say(column.Label)}: {words}" : words;
             return string.Join("; ", cells.DefaultIfEmpty(context.Say("Có tên", "Listed")));
         }
     }
 
-    private static string InColumn(string row, Field column, ViewContext context) =>
+    private static string CellLabel(string row, Field column, ViewContext context) =>
         context.Say($"{row}, cột “{column.Label.Vi}”", $"{row}, column “{column.Label.En}”");
 
     private static FormChange CompareCell(
@@ -179,7 +179,7 @@ internal static class FormChanges
     private static JsonElement[] RowsOf(Field field, JsonElement form) =>
         [.. Value.GetValue(form, field.Id).Items.OfType<ObjectValue>().Select(row => row.Json)];
 
-    private static IEnumerable<FormChange> ByRow(
+    private static IEnumerable<FormChange> CompareByRow(
         Field field,
         JsonElement before,
         JsonElement after,
@@ -195,11 +195,11 @@ internal static class FormChanges
         var members = was.Concat(now).Select(rows => rows.Key).Distinct();
         return members.Select(member => new FormChange(
             $"{label}: {context.NameOf(member)}",
-            Row(was[member]),
-            Row(now[member])
+            DescribeRows(was[member]),
+            DescribeRows(now[member])
         ));
 
-        string Row(IEnumerable<JsonElement> rows)
+        string DescribeRows(IEnumerable<JsonElement> rows)
         {
             if (!rows.Any())
                 return context.Say("Không có tên", "Not listed");

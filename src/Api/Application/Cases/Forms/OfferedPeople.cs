@@ -20,7 +20,7 @@ internal static class OfferedPeople
     )
     {
         var names = await namesakes.AmongAsync(offers.SelectMany(PeopleIn), context.Viewer, context.Language);
-        return names.HasNamesakes ? [.. offers.Select(offer => Marked(offer, names))] : offers;
+        return names.HasNamesakes ? [.. offers.Select(offer => MarkNamesakes(offer, names))] : offers;
     }
 
     private static IEnumerable<(PersonId Person, string Name)> PeopleIn(Offer offer)
@@ -43,46 +43,46 @@ internal static class OfferedPeople
 
     private static IEnumerable<string> MemberPaths(ImmutableArray<Field> fields)
     {
-        var own = fields.Where(field => field.Type == FieldType.Member).Select(field => field.Id);
+        var topLevel = fields.Where(field => field.Type == FieldType.Member).Select(field => field.Id);
         var columns =
             from repeat in fields
             from column in repeat.Fields
             where column.Type == FieldType.Member
             select $"{repeat.Id}.{column.Id}";
-        return own.Concat(columns);
+        return topLevel.Concat(columns);
     }
 
     private static PersonId? PersonOf(FieldOption option) =>
         int.TryParse(option.Id, CultureInfo.InvariantCulture, out var id) ? new PersonId(id) : null;
 
-    private static Offer Marked(Offer offer, DistinctNames names)
+    private static Offer MarkNamesakes(Offer offer, DistinctNames names)
     {
         var options = offer.Options;
         foreach (var path in MemberPaths(offer))
-            options = options.SetItem(path, [.. offer.Options[path].Select(option => Marked(option, names))]);
-        return offer with { Options = options, Sheet = offer.Sheet is { } sheet ? Marked(sheet, names) : null };
+            options = options.SetItem(path, [.. offer.Options[path].Select(option => MarkNamesakes(option, names))]);
+        return offer with { Options = options, Sheet = offer.Sheet is { } sheet ? MarkNamesakes(sheet, names) : null };
     }
 
     /// <summary>Marks the options of the member fields of a form that is not a task's.</summary>
-    public static FieldOption Marked(FieldOption option, string path, IEnumerable<Field> fields, DistinctNames names) =>
-        MemberPaths([.. fields]).Contains(path) ? Marked(option, names) : option;
+    public static FieldOption MarkNamesakes(FieldOption option, string path, IEnumerable<Field> fields, DistinctNames names) =>
+        MemberPaths([.. fields]).Contains(path) ? MarkNamesakes(option, names) : option;
 
-    private static FieldOption Marked(FieldOption option, DistinctNames names) =>
+    private static FieldOption MarkNamesakes(FieldOption option, DistinctNames names) =>
         PersonOf(option) is { } person
             ? new(option.Id, new(names.GetName(person, option.Label.Vi), names.GetName(person, option.Label.En)))
             : option;
 
-    private static OfferedSheet Marked(OfferedSheet sheet, DistinctNames names)
+    private static OfferedSheet MarkNamesakes(OfferedSheet sheet, DistinctNames names)
     {
-        var lists = sheet.Rows.Select(list => list with { Rows = [.. list.Rows.Select(row => Marked(row, names))] });
-        var vote = sheet.Vote is { } due ? due with { Base = Marked(due.Base, names) } : null;
+        var lists = sheet.Rows.Select(list => list with { Rows = [.. list.Rows.Select(row => MarkNamesakes(row, names))] });
+        var vote = sheet.Vote is { } due ? due with { Base = MarkNamesakes(due.Base, names) } : null;
         return sheet with { Rows = [.. lists], Vote = vote };
     }
 
-    private static OfferedRow Marked(OfferedRow row, DistinctNames names) =>
+    private static OfferedRow MarkNamesakes(OfferedRow row, DistinctNames names) =>
         row.Person is { } person ? row with { Name = names.GetName(person, row.Name) } : row;
 
-    private static VoteBase Marked(VoteBase voters, DistinctNames names) =>
+    private static VoteBase MarkNamesakes(VoteBase voters, DistinctNames names) =>
         voters with
         {
             Counted =

@@ -13,7 +13,7 @@ internal static class PrivateFields
         || @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == viewer));
 
     public static ImmutableArray<Field> Visible(ImmutableArray<Field> fields, bool seesPrivate) =>
-        seesPrivate || !HasAny(fields)
+        seesPrivate || !HasPrivateField(fields)
             ? fields
             :
             [
@@ -24,9 +24,9 @@ internal static class PrivateFields
 
     /// <summary>Returns the recorded data. Private values are removed unless the viewer may see them.</summary>
     public static JsonElement Visible(JsonElement data, ImmutableArray<Field> fields, bool seesPrivate) =>
-        seesPrivate || data.ValueKind != JsonValueKind.Object || !HasAny(fields)
+        seesPrivate || data.ValueKind != JsonValueKind.Object || !HasPrivateField(fields)
             ? data
-            : JsonSerializer.SerializeToElement(Without(data, fields));
+            : JsonSerializer.SerializeToElement(WithoutPrivateValues(data, fields));
 
     /// <summary>
     /// Removes private values from an event: from sent data, from prefilled forms, and from saved earlier states of the case.
@@ -122,13 +122,13 @@ internal static class PrivateFields
             ? null
             : record;
 
-    private static bool HasAny(ImmutableArray<Field> fields) =>
-        fields.Any(field => field.Private || HasAny(field.Fields));
+    private static bool HasPrivateField(ImmutableArray<Field> fields) =>
+        fields.Any(field => field.Private || HasPrivateField(field.Fields));
 
-    private static JsonNode? Without(JsonElement data, ImmutableArray<Field> fields)
+    private static JsonNode? WithoutPrivateValues(JsonElement data, ImmutableArray<Field> fields)
     {
         if (data.ValueKind == JsonValueKind.Array)
-            return new JsonArray([.. data.EnumerateArray().Select(row => Without(row, fields))]);
+            return new JsonArray([.. data.EnumerateArray().Select(row => WithoutPrivateValues(row, fields))]);
         if (data.ValueKind != JsonValueKind.Object)
             return JsonNode.Parse(data.GetRawText());
         var visible = new JsonObject();
@@ -140,7 +140,7 @@ internal static class PrivateFields
             visible[property.Name] =
                 field is null || field.Fields.IsEmpty
                     ? JsonNode.Parse(property.Value.GetRawText())
-                    : Without(property.Value, field.Fields);
+                    : WithoutPrivateValues(property.Value, field.Fields);
         }
         return visible;
     }

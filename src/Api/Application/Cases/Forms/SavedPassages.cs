@@ -35,9 +35,9 @@ internal static class SavedPassages
 
     /// <summary>A sheet asks only for blanks, so its words add to those that were typed on the step's own page.</summary>
     private static ImmutableSortedDictionary<string, string>? Merge(
-        ImmutableSortedDictionary<string, string>? ofStepPage,
-        ImmutableSortedDictionary<string, string>? ofSheet
-    ) => ofSheet is null ? ofStepPage : ofStepPage?.SetItems(ofSheet) ?? ofSheet;
+        ImmutableSortedDictionary<string, string>? fromStepPage,
+        ImmutableSortedDictionary<string, string>? fromSheet
+    ) => fromSheet is null ? fromStepPage : fromStepPage?.SetItems(fromSheet) ?? fromSheet;
 
     /// <summary>What was left blank on one paper is asked for again on the next.</summary>
     private static ImmutableSortedDictionary<string, string>? WithoutLeftBlank(

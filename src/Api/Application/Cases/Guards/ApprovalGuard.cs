@@ -37,7 +37,7 @@ public sealed class ApprovalGuard(
         HashSet<OrganisationId>? issuers = null;
         foreach (var (index, (@case, command)) in commands.Index())
         {
-            if (command is not CompleteWorkItem completion || !IsOfDocument(@case, completion))
+            if (command is not CompleteWorkItem completion || !IssuesPaper(@case, completion))
                 continue;
             issuers ??= await signing.IssuersAsync();
             if (issuers.Count > 0)
@@ -46,7 +46,7 @@ public sealed class ApprovalGuard(
         return refusals;
     }
 
-    private bool IsOfDocument(CaseState @case, CompleteWorkItem completion) =>
+    private bool IssuesPaper(CaseState @case, CompleteWorkItem completion) =>
         @case.WorkItems.TryGetValue(completion.WorkItem, out var item)
         && views.Definition(@case).Step(item.Step).Issues is not null;
 

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Cases.Guards;
 public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks locks, ViewContexts views)
 {
     /// <summary>The code of the refusal of a row that is over the quota.</summary>
-    public const string OverQuota = "over-quota";
+    public const string OverQuotaCode = "over-quota";
 
     /// <summary>Counts and writes under a lock, so that nobody else takes a place in the same list in between.</summary>
     /// <param name="write">receives the refusal of each command, or null if the command may be written</param>
@@ -28,8 +28,8 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
         if (rows.Length == 0)
             return await write(new Refusal?[commands.Count]);
         // each lock holds a connection, so the lists of one organisation share a lock
-        var names = rows.Select(row => $"quota {row.List.Organisation}");
-        return await locks.WithLocksAsync(names, async () => await write(await RefusalsAsync(commands, rows, context)));
+        var lockNames = rows.Select(row => $"quota {row.List.Organisation}");
+        return await locks.WithLocksAsync(lockNames, async () => await write(await RefusalsAsync(commands, rows, context)));
     }
 
     /// <summary>Returns the quota's refusal for each command, or null if the quota allows the grade.</summary>
@@ -48,7 +48,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
     )
     {
         if (
-            !IsCounted(@case, item)
+            !CountsTowardsQuota(@case, item)
             || (
                 await FindOverQuotaAsync(await GradeRowsAsync([(0, new SheetDryRun(@case, item, by, form))]), context)
             ).Count == 0
@@ -59,7 +59,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
         return JsonSerializer.SerializeToElement(examples);
     }
 
-    private bool IsCounted(CaseState @case, WorkItem item) =>
+    private bool CountsTowardsQuota(CaseState @case, WorkItem item) =>
         item is { Pending: null, Together: not null } && views.Definition(@case).Step(item.Step).HasQuota;
 
     private Task<GradedRow[]> GradeRowsAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) =>
@@ -67,7 +67,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
             .. from numbered in commands.Index()
             let completion = numbered.Item.Command as CompleteWorkItem
             let item = completion is null ? null : numbered.Item.Case.WorkItems.GetValueOrDefault(completion.WorkItem)
-            where item is not null && IsCounted(numbered.Item.Case, item)
+            where item is not null && CountsTowardsQuota(numbered.Item.Case, item)
             select (numbered.Index, new SheetDryRun(numbered.Item.Case, item, completion.By, completion.Data)),
         ]);
 
@@ -76,7 +76,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
     {
         if (requests.Count == 0)
             return [];
-        var lines = await dryRuns.RowsAsync([.. requests.Select(request => request.DryRun)]);
+        var lines = await dryRuns.OfferLinesAsync([.. requests.Select(request => request.DryRun)]);
         GradedRow[] rows =
         [
             .. requests
@@ -104,7 +104,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
                 await dryRuns.RefusalsOfAsync([.. over.Select(entry => commands[entry.At])])
             )
         )
-            refusals[at] = other ?? Refusal.ForField(GradedFields.Down, OverQuota, why);
+            refusals[at] = other ?? Refusal.ForField(GradedFields.Down, OverQuotaCode, why);
         return refusals;
     }
 
@@ -112,11 +112,11 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
     {
         var over = new List<(int, Text)>();
         foreach (var list in rows.GroupBy(row => row.List))
-            over.AddRange(await OverInListAsync([.. list], context));
+            over.AddRange(await FindOverQuotaInListAsync([.. list], context));
         return over;
     }
 
-    private async Task<List<(int At, Text Why)>> OverInListAsync(GradedRow[] rows, ViewContext context)
+    private async Task<List<(int At, Text Why)>> FindOverQuotaInListAsync(GradedRow[] rows, ViewContext context)
     {
         var over = new List<(int, Text)>();
         var others = await lists.OtherRowsAsync(
@@ -137,8 +137,8 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
                 || ballot.Grades.SkipWhile(grade => grade.Id != quota.Grade).ToArray() is not [var best, _, ..]
             )
                 continue;
-            var own = sameBallot.ToDictionary(row => $"{row.At}");
-            var all = own.Select(row =>
+            var rowsByKey = sameBallot.ToDictionary(row => $"{row.At}");
+            var all = rowsByKey.Select(row =>
                     row.Value.Quota.Row with
                     {
                         Key = row.Key,
@@ -159,7 +159,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
                 over.AddRange(
                     group
                         .Over.Concat(group.Tied)
-                        .Select(key => own[key])
+                        .Select(key => rowsByKey[key])
                         .Where(row => row.AsksForPlace)
                         .Select(row => (row.At, group.Refusal(best.Short)!))
                 );

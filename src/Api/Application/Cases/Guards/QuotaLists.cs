@@ -27,15 +27,15 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
     /// <summary>Returns the other rows. One of the user's own rows is included if it has changed since it was read.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> OtherRowsAsync(
         SheetKey sheet,
-        IReadOnlyList<OwnRow> own,
+        IReadOnlyList<OwnRow> userRows,
         Actor by,
         ViewContext context
     )
     {
-        var readVersions = own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet();
-        var ballots = own.GroupBy(row => row.Ballot)
+        var readVersions = userRows.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet();
+        var ballots = userRows.GroupBy(row => row.Ballot)
             .ToDictionary(sameBallot => sameBallot.Key, sameBallot => sameBallot.First().Key.Case);
-        var found = await sheets.OthersAsync(
+        var found = await sheets.ListCasesToCountAsync(
             sheet,
             context.Organisations.PathAt(sheet.Organisation, context.Today),
             ballots.Values,
@@ -58,10 +58,10 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
         [
             .. items[true].Select(item => new SheetDryRun(item.State, item.Item!, by, item.Item!.WaitingCount)),
         ];
-        foreach (var (dryRun, line) in open.Zip(await dryRuns.RowsAsync(open)))
+        foreach (var (dryRun, line) in open.Zip(await dryRuns.OfferLinesAsync(open)))
             Add(dryRun.Case, dryRun.Item.Step, line, dryRun.Typed is null || IsDowngraded(dryRun.Typed));
         (CaseState State, string Step)[] decided = [.. items[false].Select(item => (item.State, item.Step))];
-        foreach (var (entry, line) in decided.Zip(await dryRuns.DecidedAsync(decided, by)))
+        foreach (var (entry, line) in decided.Zip(await dryRuns.OfferDecidedLinesAsync(decided, by)))
             Add(entry.State, entry.Step, line, false);
         return rows;
 

@@ -21,8 +21,8 @@ public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals
     )
     {
         var refusals = await CheckEachAsync(commands, context, needsApproval: true);
-        return await quota.WriteAsync(Passed(commands, refusals), context, quotaRefusals =>
-            write(Merged(refusals, quotaRefusals))
+        return await quota.WriteAsync(CommandsNotRefused(commands, refusals), context, quotaRefusals =>
+            write(MergeRefusals(refusals, quotaRefusals))
         );
     }
 
@@ -46,7 +46,7 @@ public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals
     )
     {
         var refusals = await CheckEachAsync(commands, context, needsApproval);
-        return Merged(refusals, await quota.RefusalsOfAsync(Passed(commands, refusals), context));
+        return MergeRefusals(refusals, await quota.RefusalsOfAsync(CommandsNotRefused(commands, refusals), context));
     }
 
     /// <summary>The guards that look at one command at a time. They come first, so that a refused command takes no place of a quota.</summary>
@@ -64,15 +64,15 @@ public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals
         return refusals;
     }
 
-    private static (CaseState Case, Command Command)[] Passed(
+    private static (CaseState Case, Command Command)[] CommandsNotRefused(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
         Refusal?[] refusals
     ) => [.. commands.Where((_, index) => refusals[index] is null)];
 
-    /// <param name="ofPassed">one answer for each command that has no refusal yet</param>
-    private static Refusal?[] Merged(Refusal?[] refusals, IReadOnlyList<Refusal?> ofPassed)
+    /// <param name="laterRefusals">one answer for each command that has no refusal yet</param>
+    private static Refusal?[] MergeRefusals(Refusal?[] refusals, IReadOnlyList<Refusal?> laterRefusals)
     {
-        var answers = new Queue<Refusal?>(ofPassed);
+        var answers = new Queue<Refusal?>(laterRefusals);
         return [.. refusals.Select(refusal => refusal ?? answers.Dequeue())];
     }
 }

@@ -30,12 +30,12 @@ public sealed class DailyOpenings(
     ILogger<DailyOpenings> log
 )
 {
-    internal const string Schedule = "daily-openings";
+    internal const string ScheduleName = "daily-openings";
     private const int BatchSize = 500;
     private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
 
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
-    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
+    public Task<Instant?> NextRunAsync(CancellationToken cancel = default) => schedules.NextDueAsync(ScheduleName, cancel);
 
     /// <summary>Opens the cases that are due and returns their number; 0 if it is not yet time.</summary>
     public Task<int> RunDueAsync(Instant now, CancellationToken cancel = default) => RunDueAsync(now, now.Day, cancel);
@@ -45,23 +45,23 @@ public sealed class DailyOpenings(
     /// </summary>
     public async Task<int> RunDueAsync(Instant now, DateOnly goal, CancellationToken cancel)
     {
-        var due = await NextAsync(cancel);
+        var due = await NextRunAsync(cancel);
         if (due > now)
             return await RetryAsync(now, cancel);
         var current = await referenceData.RefreshAsync(cancel);
         var procedures = current.Definitions.Published;
         var opened = await OpenAllAsync(procedures, current, now, cancel);
-        if (LooksForSuggestions(now.Day, goal))
+        if (ShouldFindSuggestions(now.Day, goal))
             await SuggestAsync(procedures, now, cancel);
         if (opened >= BatchSize)
             await reads.UpdateStatisticsAsync(cancel);
         // Move the schedule last. If the host dies earlier, the run is repeated, and the database keys prevent duplicate cases.
-        var today = Instant.StartOf(now.Day) + Morning;
-        var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;
-        if (due is { } was)
-            await schedules.MoveAsync(Schedule, was, next, cancel);
+        var thisMorning = Instant.StartOf(now.Day) + Morning;
+        var next = now < thisMorning ? thisMorning : Instant.StartOf(now.Day.AddDays(1)) + Morning;
+        if (due is { } previousDue)
+            await schedules.MoveAsync(ScheduleName, previousDue, next, cancel);
         else
-            await schedules.AddAsync(Schedule, next, cancel);
+            await schedules.AddAsync(ScheduleName, next, cancel);
         return opened;
     }
 
@@ -70,7 +70,7 @@ public sealed class DailyOpenings(
     /// </summary>
     private async Task<int> RetryAsync(Instant now, CancellationToken cancel)
     {
-        if (await quarantine.DueAsync(WorkKind.Openings, cancel) is not [_, ..] failed)
+        if (await quarantine.KeysDueForRetryAsync(WorkKind.Openings, cancel) is not [_, ..] failed)
             return 0;
         var current = await referenceData.RefreshAsync(cancel);
         var procedures = current.Definitions.Published.Where(definition => failed.Contains(definition.Id));
@@ -109,7 +109,7 @@ public sealed class DailyOpenings(
     /// Finding suggestions reads the whole register, and nobody sees them while the clock is being moved. So a clock that is more than a
     /// week from its goal looks for them only on Mondays.
     /// </summary>
-    private static bool LooksForSuggestions(DateOnly today, DateOnly goal) =>
+    private static bool ShouldFindSuggestions(DateOnly today, DateOnly goal) =>
         today.DayOfWeek == DayOfWeek.Monday || goal <= today.AddDays(7);
 
     /// <summary>Suggestions need no first day, because they are optional and so surprise nobody.</summary>
@@ -142,10 +142,10 @@ public sealed class DailyOpenings(
         if (definition.Start.Daily is not { } daily)
             return count;
         var current = await referenceData.RefreshAsync(cancel);
-        return count + await DueAsync(definition, daily, firstDay, current, day, cancel).CountAsync(cancel);
+        return count + await DueMembersAsync(definition, daily, firstDay, current, day, cancel).CountAsync(cancel);
     }
 
-    private async IAsyncEnumerable<MemberRecord> DueAsync(
+    private async IAsyncEnumerable<MemberRecord> DueMembersAsync(
         Definition definition,
         DailyStart daily,
         FirstDay firstDay,
@@ -179,7 +179,7 @@ public sealed class DailyOpenings(
     )
     {
         var opened = 0;
-        var commands = DueAsync(definition, daily, firstDay, current, today, cancel)
+        var commands = DueMembersAsync(definition, daily, firstDay, current, today, cancel)
             .Select(member => new OpenCase(CaseIds.New(), member.Cell, SubjectValues.ToSubject(member), CaseJson.Empty)
             {
                 By = Actor.Clock,

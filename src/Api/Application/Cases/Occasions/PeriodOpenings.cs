@@ -40,7 +40,7 @@ public sealed class PeriodOpenings(
     {
         var opened = 0;
         var preloaded = new Dictionary<FactKey, object?>();
-        await foreach (var batch in DueAsync(definition, firstDay, now, preloaded, cancel).Chunk(BatchSize))
+        await foreach (var batch in DueCommandsAsync(definition, firstDay, now, preloaded, cancel).Chunk(BatchSize))
             opened += await OpenAsync(definition, [.. batch], preloaded, cancel);
         return opened;
     }
@@ -51,10 +51,10 @@ public sealed class PeriodOpenings(
         FirstDay firstDay,
         DateOnly day,
         CancellationToken cancel = default
-    ) => await DueAsync(definition, firstDay, Instant.StartOf(day), [], cancel).CountAsync(cancel);
+    ) => await DueCommandsAsync(definition, firstDay, Instant.StartOf(day), [], cancel).CountAsync(cancel);
 
     /// <param name="preloaded">receives the facts read for all organisations, which the caller reuses to open their cases</param>
-    private async IAsyncEnumerable<OpenCase> DueAsync(
+    private async IAsyncEnumerable<OpenCase> DueCommandsAsync(
         Definition definition,
         FirstDay firstDay,
         Instant now,

@@ -35,20 +35,20 @@ public sealed class SuggestedWork(
 )
 {
     /// <summary>The page size.</summary>
-    public const int Size = 50;
+    public const int PageSize = 50;
 
-    private static readonly Refusal Gone = new(
+    private static readonly Refusal NoLongerSuggested = new(
         "already-done",
         "Việc này đã có hồ sơ, đã được bỏ qua hoặc không còn phù hợp.",
         "This suggestion already has a case, has been dismissed or no longer applies."
     );
 
     /// <summary>Lists the viewer's open suggestions, oldest first.</summary>
-    public async Task<Page<SuggestionView>> WaitingAsync(
+    public async Task<Page<SuggestionView>> ListAsync(
         Viewer viewer,
         string? cursor,
         Language language,
-        int size = Size,
+        int size = PageSize,
         CancellationToken cancel = default
     )
     {
@@ -94,7 +94,7 @@ public sealed class SuggestedWork(
     )
     {
         if (await FindAsync(viewer, id, cancel) is not { } found)
-            return CommandResult.Refused(Gone);
+            return CommandResult.Refused(NoLongerSuggested);
         var context = views.Context(viewer, Language.Vietnamese);
         var subject = found.Person is { } person
             ? new Subject(Subject.Member, person, null, "")
@@ -109,15 +109,15 @@ public sealed class SuggestedWork(
 
     /// <summary>Dismisses a suggestion. It is not made again for the same occasion.</summary>
     /// <returns>the refusal, or null on success</returns>
-    public async Task<Refusal?> DismissAsync(Viewer viewer, long id, string? why, CancellationToken cancel = default)
+    public async Task<Refusal?> DismissAsync(Viewer viewer, long id, string? reason, CancellationToken cancel = default)
     {
-        if (Remarks.CheckReason(why) is { } invalidReason)
+        if (Remarks.CheckReason(reason) is { } invalidReason)
             return invalidReason;
         return
             await FindAsync(viewer, id, cancel) is not null
-            && await suggestions.DismissAsync(id, clock.Now, viewer.Person, why!.Trim(), cancel)
+            && await suggestions.DismissAsync(id, clock.Now, viewer.Person, reason!.Trim(), cancel)
             ? null
-            : Gone;
+            : NoLongerSuggested;
     }
 
     /// <summary>Finds a suggestion. Returns null if the viewer does not hold its post or is the person concerned.</summary>

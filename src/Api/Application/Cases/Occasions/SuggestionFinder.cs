@@ -24,7 +24,7 @@ public sealed class SuggestionFinder(
     ReferenceDataCache referenceData,
     DueWorkStore members,
     OpeningStore reads,
-    CoveringCampaigns covering,
+    CoveringCampaigns coveringCampaigns,
     ILogger<SuggestionFinder> log
 )
 {
@@ -42,19 +42,19 @@ public sealed class SuggestionFinder(
             var periods = Openings.PeriodsToSuggest(definition, current.Facts(), now);
             var looksAtAbsences = PathsReadBy(definition)
                 .Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
-            var last = await suggestions.LastRowIdsAsync(looksAtAbsences, cancel);
-            var unitsWithout = string.Join(',', current.InUse.UnitsWithout(definition.Id, now.Day));
-            var state =
-                $"{definition.VersionId} {current.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods} {unitsWithout}";
-            var isSame =
-                lastRuns.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
-            if (isSame)
-                await suggestions.RenewAsync(definition.Id, before.Day, now.Day, cancel);
+            var lastRowIds = await suggestions.LastRowIdsAsync(looksAtAbsences, cancel);
+            var unitsWithout = string.Join(',', current.InUse.UnitsNotUsing(definition.Id, now.Day));
+            var fingerprint =
+                $"{definition.VersionId} {current.Version} {lastRowIds.Record} {lastRowIds.MemberRow} {now.Day:yyyy-MM} {periods} {unitsWithout}";
+            var isUnchanged =
+                lastRuns.TryGetValue(definition.Id, out var lastRun) && lastRun.State == fingerprint && periods is not null;
+            if (isUnchanged)
+                await suggestions.RenewAsync(definition.Id, lastRun.Day, now.Day, cancel);
             var count =
-                isSame ? before.Count
+                isUnchanged ? lastRun.Count
                 : periods is "" ? 0
                 : await FindAndSaveAsync(definition, current, now, cancel);
-            lastRuns[definition.Id] = (state, now.Day, count);
+            lastRuns[definition.Id] = (fingerprint, now.Day, count);
             await suggestions.DropOldAsync(definition.Id, now.Day, cancel);
             return count;
         }
@@ -66,8 +66,8 @@ public sealed class SuggestionFinder(
     }
 
     /// <summary>Returns the suggestions that would no longer apply if these effects annulled their records. Nothing is stored.</summary>
-    public Task<List<StoredSuggestion>> ObsoleteAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
-        ObsoleteAsync(
+    public Task<List<StoredSuggestion>> FindObsoleteAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
+        FindObsoleteAsync(
             PeopleOf(effects),
             [.. effects.OfType<RecordEffect>().Select(effect => effect.Replaced).OfType<long>()],
             now
@@ -92,7 +92,7 @@ public sealed class SuggestionFinder(
     {
         var covered = new List<StoredSuggestion>();
         var directory = referenceData.Current.Directory;
-        var waiting = await suggestions.WaitingAsync(definition.Id);
+        var waiting = await suggestions.ListWaitingAsync(definition.Id);
         foreach (var suggestion in waiting.Where(suggestion => directory.IsWithin(suggestion.Place, launcher, today)))
             if (await IsCoveredAsync(definition, suggestion.Place, suggestion.Occasion, today))
                 covered.Add(suggestion);
@@ -106,11 +106,11 @@ public sealed class SuggestionFinder(
         Occasion occasion,
         DateOnly today
     ) =>
-        await covering.FindAsync(definition, unit, occasion.Period, referenceData.Current.Directory, today) is not null;
+        await coveringCampaigns.FindAsync(definition, unit, occasion.Period, referenceData.Current.Directory, today) is not null;
 
     private async Task<bool> DropObsoleteAsync(IEnumerable<PersonId> people, Instant now)
     {
-        var obsolete = await ObsoleteAsync(people, annulled: [], now);
+        var obsolete = await FindObsoleteAsync(people, annulled: [], now);
         if (obsolete.Count > 0)
             await suggestions.DropAsync(obsolete);
         return obsolete.Count > 0;
@@ -119,7 +119,7 @@ public sealed class SuggestionFinder(
     private static IEnumerable<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>
         effects.Select(effect => effect.Of).OfType<PersonId>().Distinct();
 
-    private async Task<List<StoredSuggestion>> ObsoleteAsync(
+    private async Task<List<StoredSuggestion>> FindObsoleteAsync(
         IEnumerable<PersonId> people,
         HashSet<long> annulled,
         Instant now

@@ -31,10 +31,10 @@ internal static class Colleagues
 
         var directory = context.Organisations;
         var above = OrganisationAbove(@case, context);
-        var officers = Upwards(above)
+        var officers = SelfAndAncestors(above)
             .SelectMany(place => directory.Holders(Roles.OrganisationOfficer, place, context.Today));
         var officials =
-            from place in Upwards(@case.Organisation)
+            from place in SelfAndAncestors(@case.Organisation)
             from post in directory.AllPostsAt(place).OrderBy(post => post.Id)
             where post.Covers(context.Today) && post.Role != Roles.Administrator
             select post.Person;
@@ -50,7 +50,7 @@ internal static class Colleagues
         ];
 
         // The province is included only if it is directly above the viewer.
-        IEnumerable<OrganisationId> Upwards(OrganisationId start) =>
+        IEnumerable<OrganisationId> SelfAndAncestors(OrganisationId start) =>
             directory
                 .AncestorsAt(start, context.Today)
                 .Prepend(start)
@@ -77,7 +77,7 @@ internal static class Colleagues
     /// <summary>Returns the committee above the post through which the viewer acts in the case.</summary>
     private static OrganisationId OrganisationAbove(CaseState @case, ViewContext context)
     {
-        var own = Actors.FromViewer(context.Viewer, @case.Organisation, context).Organisation;
-        return context.Organisations.Place("above", @case.Organisation, context.Today, actingBody: own)!.Value;
+        var actingOrganisation = Actors.FromViewer(context.Viewer, @case.Organisation, context).Organisation;
+        return context.Organisations.Place("above", @case.Organisation, context.Today, actingBody: actingOrganisation)!.Value;
     }
 }

@@ -58,14 +58,14 @@ public sealed class QuestionQueries(
         var people = await accounts.ListByPeopleAsync([.. questions.Select(PartnerIn)]);
 
         var shown = new List<InboxQuestionView>();
-        foreach (var ofCase in questions.GroupBy(question => question.Case))
+        foreach (var caseQuestions in questions.GroupBy(question => question.Case))
         {
-            if (!states.TryGetValue(ofCase.Key, out var @case))
+            if (!states.TryGetValue(caseQuestions.Key, out var @case))
                 continue;
             var readers = new Readers(await cases.AudienceAsync(@case.Id), people);
             var reference = CaseViews.Reference(@case, views.Definition(@case), context);
             foreach (
-                var question in ofCase.Where(question =>
+                var question in caseQuestions.Where(question =>
                     readers.Audience.Includes(viewer.Person, question.Step, viewer.IsUnconfirmed)
                 )
             )

@@ -81,16 +81,16 @@ public sealed class UnitRequestCommands(CaseCommands cases, RequestFigures figur
         var committees = CommitteesOf(views.Context(viewer, Language.Vietnamese));
         if (Procedure is not { } procedure || committees.Length == 0)
             return Task.FromResult(CommandResult.Refused(Refusal.NotAllowed));
-        var known = figures.ChoicesOn(viewer.Today).ToDictionary(choice => choice.Key, choice => choice.Name.Vi);
+        var figureNames = figures.ChoicesOn(viewer.Today).ToDictionary(choice => choice.Key, choice => choice.Name.Vi);
         foreach (var (index, question) in (request.Questions ?? []).Index())
-            if (question?.Figure is { } key && !known.ContainsKey(key))
+            if (question?.Figure is { } key && !figureNames.ContainsKey(key))
                 return Task.FromResult(CommandResult.Refused(NoSuchFigure(index)));
-        request = request with { Questions = [.. (request.Questions ?? []).Select(Named)] };
+        request = request with { Questions = [.. (request.Questions ?? []).Select(WithDefaultText)] };
         var committee = request.Organisation ?? committees[0].Value;
         return cases.OpenAsync(viewer, new(procedure.Id, committee, Subject: null, request.ToForm()), idempotency);
 
-        NewQuestion? Named(NewQuestion? question) =>
-            question is { Text: null, Figure: { } key } ? question with { Text = known[key] } : question;
+        NewQuestion? WithDefaultText(NewQuestion? question) =>
+            question is { Text: null, Figure: { } key } ? question with { Text = figureNames[key] } : question;
     }
 
     private static Refusal NoSuchFigure(int question) =>

@@ -52,13 +52,13 @@ public sealed class StartQueries(
             ];
             if (given.Member is not null && !isAboutMember && situations.Length == 0)
                 continue;
-            var places = PlacesOffered(definition, context, only, most: 2);
+            var places = PlacesOffered(definition, context, only, maxCount: 2);
             if (places.Length == 0)
                 continue;
             if (isAboutMember && !await HasEligibleMemberAsync(definition, given, only, context))
                 continue;
             var hindrance = places is [var place]
-                ? await HindranceAsync(definition, place, given.Member, context, UsualPeriod(definition, context))
+                ? await HindranceAsync(definition, place, given.Member, context, DefaultPeriod(definition, context))
                 : null;
             if (hindrance is null or { Address: not null })
                 offers.Add(new StartOffer(definition, situations, hindrance));
@@ -91,7 +91,7 @@ public sealed class StartQueries(
         )
         {
             Periods = periods,
-            Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? UsualPeriod(definition, context),
+            Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? DefaultPeriod(definition, context),
             MayStart = places.Length > 0,
             IsInUse = context.Uses(candidate => candidate.Id == definition.Id),
             Starters = string.Join(", ", roles.Select(context.RoleInSentence)),
@@ -99,7 +99,7 @@ public sealed class StartQueries(
         if (!form.MayStart)
             return form;
         var found = form.ChoosesMember
-            ? await choices.PeopleAsync(
+            ? await choices.SearchPeopleAsync(
                 viewer,
                 MembersFor(definition, given, context) with
                 {
@@ -108,7 +108,7 @@ public sealed class StartQueries(
                 },
                 language
             )
-            : await choices.OrganisationsAsync(viewer, places, words, language);
+            : await choices.SearchOrganisationsAsync(viewer, places, words, language);
         var checkedChoices = new List<Choice>();
         foreach (var choice in found.Items)
         {
@@ -131,19 +131,19 @@ public sealed class StartQueries(
     }
 
     /// <summary>Returns the URL to show after opening a case: the first form if the viewer is its assignee, otherwise the case.</summary>
-    public async Task<string> AddressAfterAsync(Viewer viewer, CaseId opened)
+    public async Task<string> AddressAfterOpeningAsync(Viewer viewer, CaseId opened)
     {
         var found = await cases.FindAsync(viewer.ForReads(), opened);
-        return OwnForm(found?.State, viewer) ?? $"/cases/{opened}?done=opened";
+        return AssignedFormAddress(found?.State, viewer) ?? $"/cases/{opened}?done=opened";
     }
 
     /// <summary>Returns the URL of a form that is assigned to the viewer in the case; null if there is none.</summary>
-    internal static string? OwnForm(CaseState? state, Viewer viewer)
+    internal static string? AssignedFormAddress(CaseState? state, Viewer viewer)
     {
-        var own = state?.WorkItems.Values.FirstOrDefault(item =>
+        var assigned = state?.WorkItems.Values.FirstOrDefault(item =>
             item.Assignees.Any(assignee => assignee.Person == viewer.Person)
         );
-        return own is null ? null : $"/work-items/{new WorkItemKey(state!.Id, own.Id)}";
+        return assigned is null ? null : $"/work-items/{new WorkItemKey(state!.Id, assigned.Id)}";
     }
 
     /// <summary>Checks a procedure that is only for some members. Returns false if it is certain that no member here qualifies.</summary>
@@ -172,9 +172,9 @@ public sealed class StartQueries(
 
     private static Period[] PeriodsOf(Definition definition, DateOnly today)
     {
-        if (definition.Start.Every?.InCalendar(today) is not { } running)
+        if (definition.Start.Every?.CalendarPeriodOn(today) is not { } running)
             return [];
-        return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+        return [definition.Start.Every.CalendarPeriodOn(running.Start.AddDays(-1))!, running];
     }
 
     /// <summary>
@@ -192,7 +192,7 @@ public sealed class StartQueries(
     /// <summary>
     /// The default period: the previous one while a case for it is still suggested, or else the current one.
     /// </summary>
-    private static Period? UsualPeriod(Definition definition, ViewContext context)
+    private static Period? DefaultPeriod(Definition definition, ViewContext context)
     {
         if (PeriodsOf(definition, context.Today) is not [var last, var running])
             return null;
@@ -205,20 +205,20 @@ public sealed class StartQueries(
         Definition definition,
         ViewContext context,
         OrganisationId? only,
-        int most
+        int maxCount
     )
     {
         if (only is null && definition.AdoptsCases)
         {
             var units = context.Viewer.Posts.Select(post => post.Organisation).Distinct();
-            OrganisationId[] own =
+            OrganisationId[] viewerUnits =
             [
                 .. units.SelectMany(unit => StartPermissions.OrganisationsFor(definition, context, unit)),
             ];
-            if (own.Length > 0)
-                return own;
+            if (viewerUnits.Length > 0)
+                return viewerUnits;
         }
-        return [.. StartPermissions.OrganisationsFor(definition, context, only).Take(most)];
+        return [.. StartPermissions.OrganisationsFor(definition, context, only).Take(maxCount)];
     }
 
     private static MemberFilter MembersFor(Definition definition, GivenSubject given, ViewContext context)
@@ -287,7 +287,7 @@ public sealed class StartQueries(
         };
         if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)
             return null;
-        if (refused.Refusal.Code == CampaignRefusals.IsCovered)
+        if (refused.Refusal.Code == CampaignRefusals.CoveredCode)
             return new Hindrance(context.Say(refused.Refusal.Sentence)) { Campaign = refused.Other };
         if (refused.Other is { } other && await cases.FindAsync(viewer.ForReads(), other) is { State: var existing })
             return new Hindrance(context.Say(ExistingCaseText(existing)), other);

@@ -61,12 +61,12 @@ public sealed class AgendaCommands(
         if (preview.Refusal is not null)
             return preview;
         var (lines, _) = await LinesAsync(viewer, key, request, language);
-        var ofLines = await rowPreviews.PreviewAgendaAsync(
+        var linePapers = await rowPreviews.PreviewAgendaAsync(
             viewer,
             lines.Select(line => (KeyOf(line.Line), line.Request)),
             language
         );
-        return preview with { Papers = [.. preview.Papers, .. ofLines] };
+        return preview with { Papers = [.. preview.Papers, .. linePapers] };
     }
 
     /// <summary>Completes the work with the draft's content, because a confirmation page posts only the draft's version.</summary>
@@ -76,7 +76,7 @@ public sealed class AgendaCommands(
         int draftVersion,
         Language language
     ) =>
-        await commands.DraftedAsync(viewer, key, draftVersion) is { } request
+        await commands.RequestFromDraftAsync(viewer, key, draftVersion) is { } request
             ? await CompleteAsync(viewer, key, request, language)
             : new(CommandResult.Refused(Refusal.StaleVersion), []);
 
@@ -92,7 +92,7 @@ public sealed class AgendaCommands(
         foreach (var (row, line, note) in TickedLines(meeting, data))
             if (
                 await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open
-                && await commands.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note))
+                && await commands.CheckAsync(viewer, KeyOf(line), AgendaLines.BuildCompleteRequest(open, data, note))
                     is { } refusal
             )
             {
@@ -111,18 +111,18 @@ public sealed class AgendaCommands(
             || await work.WorkItemAsync(viewer, KeyOf(line), language) is not { Mine: true, DraftVersion: null } open
         )
             return;
-        var start = AgendaLines.Fill(open, data);
+        var initialValues = AgendaLines.Fill(open, data);
         // a vote also gets the number of people present
         if (
             open.Vote is not null
             && meeting.Sheet?.Numbers.FirstOrDefault(number => number.Id == VoteSheetFields.Present)
                 is { Value: > 0 } present
         )
-            start[VoteSheetFields.Present] = present.Value;
+            initialValues[VoteSheetFields.Present] = present.Value;
         await commands.SaveDraftAsync(
             viewer,
             KeyOf(line),
-            new DraftRequest(JsonSerializer.SerializeToElement(start), 0)
+            new DraftRequest(JsonSerializer.SerializeToElement(initialValues), 0)
         );
     }
 
@@ -179,8 +179,8 @@ public sealed class AgendaCommands(
         {
             if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open)
             {
-                var words = RowTexts.OfAgendaLine(KeyOf(line), request.Passages);
-                lines.Add((line, AgendaLines.Completion(open, data, note) with { Passages = words }));
+                var passages = RowTexts.ForAgendaLine(KeyOf(line), request.Passages);
+                lines.Add((line, AgendaLines.BuildCompleteRequest(open, data, note) with { Passages = passages }));
             }
             else
                 unrecorded.Add(new(KeyOf(line), line.Item, Refusal.NotYours));

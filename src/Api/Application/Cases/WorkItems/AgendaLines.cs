@@ -41,7 +41,7 @@ public sealed record ToTellView(string Label, string Words, bool IsRead);
 internal static class AgendaLines
 {
     /// <summary>A longer text is shown below its line, not in the line's name.</summary>
-    private const int MaxInName = 200;
+    private const int MaxTopicLength = 200;
 
     // the fields that are copied from the meeting; every meeting has these ids
     private static readonly string[] CopiedFields =
@@ -71,10 +71,10 @@ internal static class AgendaLines
         FieldView[] readOnlyFields = work.IsRestricted ? [] : [.. work.Form.Fields.Where(IsPresented)];
         // a line about the cell itself is named by its topic, because the cell's own name would add nothing
         var topic =
-            work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own
-            && own.Id == work.Case.Organisation.Id
+            work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } subject
+            && subject.Id == work.Case.Organisation.Id
                 ? readOnlyFields.FirstOrDefault(field =>
-                    field is { Type: FieldType.Text, ValueWords.Length: <= MaxInName }
+                    field is { Type: FieldType.Text, ValueWords.Length: <= MaxTopicLength }
                 )
                 : null;
         // a line takes one note or one paper, but not both
@@ -114,7 +114,7 @@ internal static class AgendaLines
     }
 
     /// <param name="note">the answer to what the line asks</param>
-    public static CompleteRequest Completion(WorkItemView work, JsonElement meeting, string? note)
+    public static CompleteRequest BuildCompleteRequest(WorkItemView work, JsonElement meeting, string? note)
     {
         var data = Fill(work, meeting);
         if (Build(work).Asks is { } noteField)

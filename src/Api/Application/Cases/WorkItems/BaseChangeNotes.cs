@@ -22,7 +22,7 @@ internal sealed class BaseChangeNotes(IReadOnlyList<RecordedBaseChange> changes,
             var step = definition.Step(item.Step);
             if (GuardedVotes.IsVoteOfCell(step))
                 return new(new(@case.Organisation, Bodies.CellMeeting), item.OpenedAt);
-            return WaitingVote.IsAt(step) && WaitingVote.SeatWhenOpened(item, step) is { } body
+            return WaitingVote.IsCommitteeVote(step) && WaitingVote.SeatWhenOpened(item, step) is { } body
                 ? new(body, item.OpenedAt)
                 : null;
         }
@@ -42,7 +42,7 @@ internal sealed class BaseChangeNotes(IReadOnlyList<RecordedBaseChange> changes,
     }
 
     /// <summary>Null if the voters are still the same.</summary>
-    public string? About(OpenVote? vote)
+    public string? NoteFor(OpenVote? vote)
     {
         if (vote is null)
             return null;

@@ -88,7 +88,7 @@ public sealed class BulkCommands(WorkItemCommands commands)
             [.. (request.Items ?? []).Select(item => item.Id ?? "")],
             idempotency,
             language,
-            (key, at, retryKey) => commands.CompleteAsync(viewer, key, ToRequest(request, request.Items![at]), retryKey)
+            (key, index, retryKey) => commands.CompleteAsync(viewer, key, ToRequest(request, request.Items![index]), retryKey)
         );
 
     /// <summary>Builds the ordinary completion request for one item.</summary>
@@ -106,14 +106,14 @@ public sealed class BulkCommands(WorkItemCommands commands)
         };
 
     /// <summary>Merges an item's own fields over the shared fields.</summary>
-    public static JsonElement? Merge(JsonElement? shared, JsonElement? own)
+    public static JsonElement? Merge(JsonElement? shared, JsonElement? itemData)
     {
-        if (own is not { ValueKind: JsonValueKind.Object } ownFields)
+        if (itemData is not { ValueKind: JsonValueKind.Object } itemFields)
             return shared;
         if (shared is not { ValueKind: JsonValueKind.Object } sharedFields)
-            return own;
+            return itemData;
         var data = JsonObject.Create(sharedFields)!;
-        foreach (var field in ownFields.EnumerateObject())
+        foreach (var field in itemFields.EnumerateObject())
             data[field.Name] = JsonNode.Parse(field.Value.GetRawText());
         return JsonSerializer.SerializeToElement(data);
     }
@@ -126,14 +126,14 @@ public sealed class BulkCommands(WorkItemCommands commands)
     )
     {
         var rows = new List<BulkRowView>(items.Count);
-        for (var at = 0; at < items.Count; at++)
+        for (var index = 0; index < items.Count; index++)
         {
-            var result = WorkItemKey.TryParse(items[at], out var key)
-                ? await act(key, at, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" })
+            var result = WorkItemKey.TryParse(items[index], out var key)
+                ? await act(key, index, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" })
                 : CommandResult.Refused(Refusals.NotFound);
             rows.Add(
                 new(
-                    items[at],
+                    items[index],
                     result.IsDone,
                     result.Refusal?.Code,
                     result.Refusal?.Sentence.In(language),

@@ -79,7 +79,7 @@ public sealed record BulkCompletionView(
                 .SelectMany(line =>
                     (line.Item!.Together?.Same ?? []).Where(same =>
                         same.Set.EnumerateObject()
-                            .Any(answer => HasPlace(line, answer.Name) || line.LacksRows(answer.Name))
+                            .Any(answer => HasInput(line, answer.Name) || line.LacksRows(answer.Name))
                     )
                 )
                 .Select(same => same.Label)
@@ -95,7 +95,7 @@ public sealed record BulkCompletionView(
     }
 
     /// <summary>Whether the line has an input for the field. Repeats and files do not fit on a sheet.</summary>
-    public bool HasPlace(BulkLineView line, string field) =>
+    public bool HasInput(BulkLineView line, string field) =>
         Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
 
     private Dictionary<WorkItemKey, BulkLineView>? lineByRow;
@@ -187,7 +187,7 @@ public sealed class BulkCompletionQueries(
     WorkItemQueries work,
     InboxStore inbox,
     SheetStore sheets,
-    QuotaLists lists,
+    QuotaLists quotaLists,
     DefinitionStore definitions,
     ViewContexts views,
     Namesakes namesakes
@@ -327,10 +327,10 @@ public sealed class BulkCompletionQueries(
     }
 
     /// <summary>Returns the next part of the sitting in which the viewer has open work; null if there is none.</summary>
-    public async Task<SheetPartView?> NextAsync(Viewer viewer, BulkCompletionView sheet)
+    public async Task<SheetPartView?> NextPartAsync(Viewer viewer, BulkCompletionView sheet)
     {
         foreach (var part in sheet.Parts.Where(part => part.Open > 0))
-            if (SheetKey.Read(part.Key) is { } key && await inbox.HasAsync(viewer.ForReads(), key))
+            if (SheetKey.Read(part.Key) is { } key && await inbox.HasWorkOnSheetAsync(viewer.ForReads(), key))
                 return part;
         return null;
     }
@@ -364,7 +364,7 @@ public sealed class BulkCompletionQueries(
         ];
         if (voted.Length == 0)
             return SheetQuota.From(sheet, isDecided, others: [], language);
-        var others = await lists.OtherRowsAsync(
+        var others = await quotaLists.OtherRowsAsync(
             key,
             voted,
             Actors.FromViewer(viewer, key.Organisation, context),
@@ -391,7 +391,7 @@ public sealed class BulkCompletionQueries(
             if (isDone is null && item.Pending is null)
                 continue;
             var key = new WorkItemKey(state.Id, item.Id);
-            var view = WorkItemViews.Gone(state, item, isDone, views.Definition(state), context);
+            var view = WorkItemViews.BuildRemovedFromSheet(state, item, isDone, views.Definition(state), context);
             gone.Add(key, new(key, view, by) { DoneByName = by is { } person ? context.NameOf(person) : null });
         }
         foreach (var row in await RowsAsync(viewer, [.. items.Where(key => !gone.ContainsKey(key))], language))
@@ -443,7 +443,7 @@ public sealed class BulkCompletionQueries(
             };
 
         FieldView[] usable = [.. fields.Where(field => field.Type is not (FieldType.Repeat or FieldType.File))];
-        FieldView[] own = [.. usable.Where(NeedsColumn)];
+        FieldView[] columnFields = [.. usable.Where(NeedsColumn)];
         // a final outcome is confirmed case by case, and a return needs its own reason, so neither is offered
         OutcomeView[] outcomes =
         [
@@ -456,7 +456,7 @@ public sealed class BulkCompletionQueries(
         var needsOwnPage =
             first.StandsAlone
             || first.Sheet?.Part is not null
-            || own.Length > MaxColumns
+            || columnFields.Length > MaxColumns
             || fields.Any(field => field.Required && field.Type is FieldType.Repeat or FieldType.File)
             || (first.Outcomes.Count > 0 && outcomes.Length == 0);
         var problem =
@@ -468,8 +468,8 @@ public sealed class BulkCompletionQueries(
                 : null;
         return new(
             [first.Step.Name],
-            [.. usable.Except(own).Select(WithCommonValue)],
-            own,
+            [.. usable.Except(columnFields).Select(WithCommonValue)],
+            columnFields,
             outcomes,
             open.Select(item => item.Draft).FirstOrDefault(draft => draft is not null),
             rows,

@@ -31,22 +31,22 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
             Projection.ClassOf(step.Id, @case.Class, definition).IsNeedToKnow()
             || step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
         var conditional = step.Fields.Where(field => field.ShownWhen is not null && !offer.NotAsked.Contains(field.Id));
-        if (isRestricted || conditional.Any(field => SanctionWords.Neutral(field, definition) != field))
+        if (isRestricted || conditional.Any(field => SanctionWords.WithNeutralLabel(field, definition) != field))
             return null;
-        var own = PrivateIn(step.Fields);
-        var ofProcedure = ForProcedure(definition);
-        return ofProcedure with { PrivateFields = own, MayCopy = ofProcedure.MayCopy && own.Length == 0 };
+        var privateFields = PrivateFieldIdsIn(step.Fields);
+        var procedurePermit = ForProcedure(definition);
+        return procedurePermit with { PrivateFields = privateFields, MayCopy = procedurePermit.MayCopy && privateFields.Length == 0 };
     }
 
     /// <summary>Leaves out the private fields of all steps.</summary>
     internal static DevicePermit ForProcedure(Definition definition) => ByProcedure.GetValue(definition, version =>
         {
             var steps = version.HumanSteps;
-            var ids = PrivateIn(steps.SelectMany(step => step.Fields));
+            var ids = PrivateFieldIdsIn(steps.SelectMany(step => step.Fields));
             // later pages show what a ranking computes from private marks
             return new(ids, MayPrintPrivate: ids.Length > 0, MayCopy: !steps.Any(step => step.HasPrivateRecord));
         });
 
-    private static string[] PrivateIn(IEnumerable<Field> fields) =>
+    private static string[] PrivateFieldIdsIn(IEnumerable<Field> fields) =>
         [.. fields.Where(field => field.HoldsPrivate()).Select(field => field.Id).Distinct()];
 }

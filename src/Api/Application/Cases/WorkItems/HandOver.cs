@@ -41,10 +41,10 @@ public sealed class HandOver(
     public async Task<IReadOnlyList<ReceiverView>> ColleaguesAsync(Viewer viewer, Language language)
     {
         var directory = views.Context(viewer, language).Organisations;
-        var own = viewer.Posts.Select(post => post.Organisation).ToHashSet();
+        var viewerOrganisations = viewer.Posts.Select(post => post.Organisation).ToHashSet();
         var people = directory
             .AllPosts.Where(post =>
-                own.Contains(post.Organisation) && post.Covers(viewer.Today) && post.Person != viewer.Person
+                viewerOrganisations.Contains(post.Organisation) && post.Covers(viewer.Today) && post.Person != viewer.Person
             )
             .Select(post => post.Person)
             .Distinct()
@@ -154,7 +154,7 @@ public sealed class HandOver(
     {
         var context = views.Context(viewer, language);
         var states = await cases.StatesAsync(viewer.ForReads(), [.. items.Select(item => item.Case).Distinct()]);
-        var sorted = new List<(Verdict Verdict, HandOverRowView Row)>(items.Count);
+        var classified = new List<(Verdict Verdict, HandOverRowView Row)>(items.Count);
         foreach (var key in items)
         {
             if (!states.TryGetValue(key.Case, out var @case) || !@case.WorkItems.TryGetValue(key.Item, out var item))
@@ -163,7 +163,7 @@ public sealed class HandOver(
                     "Có việc đã xong hoặc không còn của đồng chí.",
                     "One of the tasks is already complete or is no longer assigned to you."
                 );
-                sorted.Add((Verdict.Refused, new(key.ToString(), Subject: null, Step: null, Due: null, reason)));
+                classified.Add((Verdict.Refused, new(key.ToString(), Subject: null, Step: null, Due: null, reason)));
                 continue;
             }
             var definition = views.Definition(@case);
@@ -172,9 +172,9 @@ public sealed class HandOver(
             var (verdict, sentence) = await verdictOf(@case, item, context);
             var subject = CaseViews.Subject(@case, context).Name;
             var step = CaseLabels.Step(item.Step, definition, context).Name;
-            sorted.Add((verdict, new(key.ToString(), subject, step, due, sentence)));
+            classified.Add((verdict, new(key.ToString(), subject, step, due, sentence)));
         }
-        var byVerdict = sorted.ToLookup(pair => pair.Verdict, pair => pair.Row);
+        var byVerdict = classified.ToLookup(pair => pair.Verdict, pair => pair.Row);
         return new(
             [.. byVerdict[Verdict.AlreadyHandedOver]],
             [.. byVerdict[Verdict.Possible]],

@@ -19,13 +19,13 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         var sentences = new List<Text>();
         foreach (var moved in effects.OfType<MovedToCell>().GroupBy(effect => effect.Cell))
         {
-            var to = context.Organisations.Find(moved.Key) is null
+            var cellName = context.Organisations.Find(moved.Key) is null
                 ? founded?.Name ?? ""
                 : context.OrganisationName(moved.Key);
             sentences.Add(
                 new(
-                    $"{context.Number(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
-                    $"{Plural.Format(moved.Count(), "member")} will move to {to} on {moved.First().From.Print()}."
+                    $"{context.Number(moved.Count())} đảng viên về {cellName} từ {moved.First().From.Print()}.",
+                    $"{Plural.Format(moved.Count(), "member")} will move to {cellName} on {moved.First().From.Print()}."
                 )
             );
         }
@@ -38,19 +38,19 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         foreach (var ended in effects.OfType<OrganisationDissolved>())
         {
             sentences.Add(RegisterSentences.Describe(ended, context));
-            if (ended.Organisation is { } at)
-                sentences.AddRange(await OpenInAsync(at, ended, context));
+            if (ended.Organisation is { } organisation)
+                sentences.AddRange(await DescribeWhatIsOpenAsync(organisation, ended, context));
         }
         return [.. sentences.Select(sentence => context.Say(sentence))];
     }
 
-    private async Task<List<Text>> OpenInAsync(
+    private async Task<List<Text>> DescribeWhatIsOpenAsync(
         OrganisationId organisation,
         OrganisationDissolved ended,
         ViewContext context
     )
     {
-        var (open, ofCampaigns) = await openCases.CountAtAsync(organisation);
+        var (open, campaignCases) = await openCases.CountAtAsync(organisation);
         var posts = context.Organisations.AllPostsAt(organisation).Count(post => post.IsOpenAt(ended.From));
         var sentences = new List<Text>();
         if (posts > 0)
@@ -67,11 +67,11 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
                     $"{Plural.Format(open, "open case")} will also move."
                 )
             );
-        if (ofCampaigns > 0)
+        if (campaignCases > 0)
             sentences.Add(
                 new(
-                    $"{context.Number(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
-                    $"{Plural.Format(ofCampaigns, "case is", "cases are")} part of a campaign. The organisers "
+                    $"{context.Number(campaignCases)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
+                    $"{Plural.Format(campaignCases, "case is", "cases are")} part of a campaign. The organisers "
                         + "will be asked to adjust the scope."
                 )
             );

@@ -40,14 +40,14 @@ internal sealed record InboxArrangement(
         ViewContext context
     )
     {
-        var steps = new Dictionary<(string, string), string>();
-        var organisations = new Dictionary<OrganisationId, string>();
+        var stepNames = new Dictionary<(string, string), string>();
+        var organisationNames = new Dictionary<OrganisationId, string>();
         var words = TextFolding.Fold(query.Q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
         var sheets = query.Sheets ? GroupBySheet(all) : [];
-        var shown = sheets.SelectMany(rows => rows).Select(row => row.Sheet!.Value).ToHashSet();
+        var groupedSheets = sheets.SelectMany(rows => rows).Select(row => row.Sheet!.Value).ToHashSet();
         var found = all.Where(row =>
-                !(row.Sheet is { } sheet && shown.Contains(sheet))
+                !(row.Sheet is { } sheet && groupedSheets.Contains(sheet))
                 && (query.Step is null || StepKey(row) == query.Step)
                 && (query.Organisation is null || row.Organisation.Value == query.Organisation)
                 && (words.Length == 0 || MatchesSearch(row))
@@ -58,7 +58,7 @@ internal sealed record InboxArrangement(
         var sunday = InboxQuery.EndOfWeek(context.Today);
         bool IsLate(InboxEntry row) => row.Binding?.Due < context.Today;
         bool IsThisWeek(InboxEntry row) => row.Binding?.Due >= context.Today && row.Binding?.Due <= sunday;
-        var only = new InboxOnlyView(
+        var quickFilterCounts = new InboxOnlyView(
             found.Count(IsLate),
             found.Count(IsThisWeek),
             found.Count(row => row.Returned),
@@ -93,7 +93,7 @@ internal sealed record InboxArrangement(
             ],
             _ => [],
         };
-        var size = Cursor.Size(query.Size);
+        var size = Cursor.ClampSize(query.Size);
         var page = ordered
             .Where(entry => after is not { } last || entry.Place.CompareTo(last) > 0)
             .Take(size + 1)
@@ -102,7 +102,7 @@ internal sealed record InboxArrangement(
             [.. page.Take(size).Select(entry => entry.Row)],
             page.Length > size ? page[size - 1].Place.Write() : null,
             ordered.Length,
-            only,
+            quickFilterCounts,
             groups,
             sheets
         );
@@ -117,25 +117,25 @@ internal sealed record InboxArrangement(
         }
 
         string OrganisationName(OrganisationId id) =>
-            organisations.TryGetValue(id, out var name) ? name : organisations[id] = context.OrganisationName(id);
+            organisationNames.TryGetValue(id, out var name) ? name : organisationNames[id] = context.OrganisationName(id);
 
         string StepName(InboxEntry row) =>
-            steps.TryGetValue((row.DefinitionVersion, row.Step), out var name)
+            stepNames.TryGetValue((row.DefinitionVersion, row.Step), out var name)
                 ? name
-                : steps[(row.DefinitionVersion, row.Step)] = CaseLabels.Step(row.Step, definitionOf(row), context).Name;
+                : stepNames[(row.DefinitionVersion, row.Step)] = CaseLabels.Step(row.Step, definitionOf(row), context).Name;
     }
 
     // a sheet with only one row is shown as an ordinary row
     private static InboxEntry[][] GroupBySheet(IEnumerable<InboxEntry> all) =>
         all.Where(row => row.Sheet is not null)
-            .GroupBy(row => SittingOf(row.Sheet!.Value))
+            .GroupBy(row => PageKeyOf(row.Sheet!.Value))
             .Select(sheet => sheet.OrderBy(row => InboxPosition.From(row, null)).ToArray())
             .Where(rows => rows.Length > 1)
             .OrderBy(rows => InboxPosition.From(rows[0], null))
             .ToArray();
 
     // the sheets of one organisation in a campaign are parts of one page
-    private static SheetKey SittingOf(SheetKey sheet) =>
+    private static SheetKey PageKeyOf(SheetKey sheet) =>
         sheet is { Campaign: not null, On: null } ? sheet with { Sheet = "" } : sheet;
 
     private static List<InboxGroupView> GroupByStep(

@@ -49,5 +49,5 @@ internal readonly record struct InboxPosition(long First, long Second, string Na
             ? new(firstNumber, secondNumber, "", @case, number)
             : null;
 
-    public InboxPosition Named(string name) => this with { Name = NameOrder.GetKey(name) };
+    public InboxPosition WithName(string name) => this with { Name = NameOrder.GetKey(name) };
 }

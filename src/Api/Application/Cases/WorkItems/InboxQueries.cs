@@ -20,8 +20,8 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         Done = "done";
 
     /// <summary>Returns one tab with the counts of all tabs. Without a box, it is "mine".</summary>
-    /// <param name="people">whether the rows include their assignees</param>
-    public async Task<InboxView> InboxAsync(Viewer viewer, InboxQuery query, Language language, bool people = true)
+    /// <param name="withAssignees">whether the rows include their assignees</param>
+    public async Task<InboxView> InboxAsync(Viewer viewer, InboxQuery query, Language language, bool withAssignees = true)
     {
         var context = views.Context(viewer, language);
         InboxArrangement.Check(query, context);
@@ -50,8 +50,8 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
             box == InboxBox.Mine && query.WithQueue
                 ? await inbox.MineAndQueueAsync(viewer.ForReads())
                 : await inbox.ReadAsync(viewer.ForReads(), box);
-        var shown = InboxArrangement.Build(open.Items, query, await AfterAsync(viewer, query), DefinitionOf, context);
-        var assignees = people
+        var shown = InboxArrangement.Build(open.Items, query, await CursorPositionAsync(viewer, query), DefinitionOf, context);
+        var assignees = withAssignees
             ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem)))
             : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));
         return new InboxView(
@@ -140,15 +140,15 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         };
     }
 
-    private async Task<InboxPosition?> AfterAsync(Viewer viewer, InboxQuery query)
+    private async Task<InboxPosition?> CursorPositionAsync(Viewer viewer, InboxQuery query)
     {
-        if (InboxPosition.Read(query.Cursor) is not { } place)
+        if (InboxPosition.Read(query.Cursor) is not { } position)
             return null;
         if (query.Sort != InboxPosition.ByName)
-            return place;
+            return position;
         // a cursor appears in URLs, so it contains no name
-        var name = await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(place.Case));
-        return name is null ? null : place.Named(name);
+        var name = await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(position.Case));
+        return name is null ? null : position.WithName(name);
     }
 
     private static InboxTabView[] Tabs(InboxCounts counts, InboxQuery query, ViewContext context) =>
@@ -184,7 +184,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         {
             BindingDeadline = BindingDeadlineOf(row, context),
             InPlace = row.How is not (null or Holder.AsHolder),
-            WhyInBrief = row.Role is { } role ? AssignmentReasons.InBrief(role, row.How, context) : null,
+            WhyInBrief = row.Role is { } role ? AssignmentReasons.DescribeBriefly(role, row.How, context) : null,
             Part = CaseLabels.Part(row.Step, row.Part, definition, context),
         };
     }
@@ -196,7 +196,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
 
     private DeadlineView? BindingDeadlineOf(InboxEntry row, ViewContext context) =>
         row.IsSuspended
-            ? BindingDeadlines.Paused(DeadlineOf(row, context), context)
+            ? BindingDeadlines.AsPaused(DeadlineOf(row, context), context)
             : BindingDeadlines.FindForRow(row.Binding, row.Organisation, DefinitionOf(row), context);
 
     private static AssigneeView ViewOf(InboxAssignee assignee, ViewContext context)
@@ -233,7 +233,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         if (row.Role is { } role)
             return AssignmentReasons.Describe(role, row.How ?? "", context);
         return row.DoneAt is null
-            ? AssignmentReasons.Waiting(assignees.Select(assignee => assignee.Role), context)
+            ? AssignmentReasons.DescribeWaitingFor(assignees.Select(assignee => assignee.Role), context)
             : "";
     }
 

@@ -45,12 +45,12 @@ internal sealed class OpenWorkItem(
 
     private bool SeesPrivateFields => MayDoWork || PrivateFields.MaySee(Viewer, recordedBy: null, @case);
 
-    /// <param name="hidden">the steps that the viewer may not know of</param>
-    public WorkItemView ToView(FormDraft? draft, bool demo, IReadOnlySet<string> hidden)
+    /// <param name="hiddenSteps">the steps that the viewer may not know of</param>
+    public WorkItemView ToView(FormDraft? draft, bool withExamples, IReadOnlySet<string> hiddenSteps)
     {
-        var sources = Sources(draft, demo);
+        var sources = Sources(draft, withExamples);
         var entersOnBehalf = assignment is null && MayEnterOnBehalf();
-        var isFreeOrOwn = item.ClaimedBy is null || item.ClaimedBy == Viewer;
+        var isUnclaimedOrMine = item.ClaimedBy is null || item.ClaimedBy == Viewer;
         return new WorkItemView
         {
             Id = new WorkItemKey(@case.Id, item.Id).ToString(),
@@ -61,10 +61,10 @@ internal sealed class OpenWorkItem(
                 ? AssignmentReasons.Describe(Roles.OrganisationOfficer, Holder.OnBehalf, context)
                 : AssignmentReasons.Describe(item.Assignees, AwaitsConfirmation, context),
             State = WorkItemViews.StateOf(item),
-            Mine = assignment is not null && isFreeOrOwn,
+            Mine = assignment is not null && isUnclaimedOrMine,
             OnBehalf = entersOnBehalf || assignment?.How == Holder.OnBehalf,
             Assignees = [.. item.Assignees.Select(context.Assignee)],
-            ClaimedBy = CaseViews.Claimed(item, context),
+            ClaimedBy = CaseViews.ClaimantOf(item, context),
             Returned = CaseViews.Returned(item, definition, context),
             GoesBackTo = WorkItemViews.GoesBackTo(item, Viewer),
             Instructions = Translate(step.Instructions),
@@ -84,7 +84,7 @@ internal sealed class OpenWorkItem(
             PapersToCheck = [.. PapersToCheck()],
             Form = Form(sources),
             Dossier = [.. Dossier()],
-            Outcomes = [.. Outcomes(hidden)],
+            Outcomes = [.. Outcomes(hiddenSteps)],
             Deadline = DeadlineViews.FindForTask(item, @case, definition, context) ?? SpanThatEndsHere(),
             BindingDeadline = BindingDeadlines.Find(item, @case, definition, context),
             DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
@@ -98,8 +98,8 @@ internal sealed class OpenWorkItem(
                 && PaperEntryRights.IsOfficer(@case, context.Organisations, Viewer, @case.Organisation, context.Today)
                 && PaperEntryRights.MayBegin(@case, definition, context.Organisations, Viewer, context.Today),
             FindsOutcome = offer.FindsOutcome,
-            StandsAlone = step.StandsAlone && (offer.Part?.Act is null || IsCount),
-            IsCount = IsCount,
+            StandsAlone = step.StandsAlone && (offer.Part?.Act is null || IsVoteCount),
+            IsCount = IsVoteCount,
             Decides = step.Decides,
             Act = Translate(ButtonLabel),
             Together = SharedRow(),
@@ -124,7 +124,7 @@ internal sealed class OpenWorkItem(
         };
     }
 
-    private bool IsCount => step.IsConfirmed && step.Field(VoteSheetFields.SecondPerson) is { Required: true };
+    private bool IsVoteCount => step.IsConfirmed && step.Field(VoteSheetFields.SecondPerson) is { Required: true };
 
     private DateOnly? AutomaticCompletionDate() =>
         @case
@@ -155,10 +155,10 @@ internal sealed class OpenWorkItem(
         where !offer.PapersNotNeeded.Contains(line.Code)
         select line.Code;
 
-    private FormSources Sources(FormDraft? draft, bool demo) =>
+    private FormSources Sources(FormDraft? draft, bool withExamples) =>
         new(
             Values: draft?.Data ?? initialValues,
-            Examples: demo && !AwaitsConfirmation ? offer.Examples : null,
+            Examples: withExamples && !AwaitsConfirmation ? offer.Examples : null,
             OptionsOf: Options,
             Shown: field => !offer.NotAsked.Contains(field.Id)
         )
@@ -209,7 +209,7 @@ internal sealed class OpenWorkItem(
         var defined = step.Field(field.Id);
         return ScoreAndBallotFields.Build(field, offer, context) with
         {
-            OnlyWith = defined is null ? null : step.OnlyWith(defined),
+            OnlyWith = defined is null ? null : step.OnlyOutcomeAskingFor(defined),
             RequiredWithIt = defined is not null && HumanStep.IsRequiredWithOutcome(defined),
             IsExpected =
                 offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
@@ -220,7 +220,7 @@ internal sealed class OpenWorkItem(
                     ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
                     : field.Help,
             LikelyDays = [.. LikelyDaysOf(field.Id).Select(DayOption)],
-            Fields = field.Fields?.Select(column => WithExpectation(WithLikelyDays(column, field), defined)).ToArray(),
+            Fields = field.Fields?.Select(column => MarkKeyColumnExpected(WithLikelyDays(column, field), defined)).ToArray(),
         };
     }
 
@@ -268,7 +268,7 @@ internal sealed class OpenWorkItem(
     /// <summary>The papers that the step asks for. It does not ask for a paper that it makes itself.</summary>
     private IEnumerable<DossierLineView> Dossier() =>
         step
-            .Dossier.Where(line => !step.Outcomes.Any(outcome => definition.Makes(step, outcome.Id, line.Code)))
+            .Dossier.Where(line => !step.Outcomes.Any(outcome => definition.CreatesPaper(step, outcome.Id, line.Code)))
             .Select(line => definition.DossierLine(line.Code))
             .OfType<DossierLine>()
             .Select(line => DossierViews.Line(line, @case, context))
@@ -277,12 +277,12 @@ internal sealed class OpenWorkItem(
     private IEnumerable<string> OwnPapers() =>
         from needed in step.Dossier
         where !step.Decides && step.Issues?.Code != needed.Code
-        where needed.Outcomes.Any(outcome => definition.Makes(step, outcome, needed.Code))
+        where needed.Outcomes.Any(outcome => definition.CreatesPaper(step, outcome, needed.Code))
         let line = definition.DossierLine(needed.Code)
         where line is not null
         select Translate(line.Name);
 
-    private IEnumerable<OutcomeView> Outcomes(IReadOnlySet<string> hidden)
+    private IEnumerable<OutcomeView> Outcomes(IReadOnlySet<string> hiddenSteps)
     {
         if (offer is { FindsOutcome: true, Outcomes.IsEmpty: false })
             yield return ComputedOutcome();
@@ -290,7 +290,7 @@ internal sealed class OpenWorkItem(
         {
             // only a person who may do the step sees its restricted outcomes
             if (!offered.Outcome.Class.IsNeedToKnow() || MayDoWork)
-                yield return OutcomeOf(offered, hidden);
+                yield return OutcomeOf(offered, hiddenSteps);
         }
     }
 
@@ -306,19 +306,19 @@ internal sealed class OpenWorkItem(
             DossierNeeded: []
         );
 
-    private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hidden)
+    private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hiddenSteps)
     {
         var outcome = offered.Outcome;
         // the assignee of a restricted step has access to the other restricted steps
         var hasRestrictedAccess = step.Class.IsNeedToKnow() && MayDoWork;
         var returnsTo = offered
-            .ReturnsTo.Where(to => hasRestrictedAccess || !hidden.Contains(to))
+            .ReturnsTo.Where(to => hasRestrictedAccess || !hiddenSteps.Contains(to))
             .Select(to => new ReturnStepView(to, CaseLabels.Step(to, definition, context).Name));
         var papers = step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)).Select(line => line.Code);
         return new OutcomeView(
             outcome.Id,
             context.Say(outcome.Label),
-            ConsequenceOf(outcome, hidden),
+            ConsequenceOf(outcome, hiddenSteps),
             outcome.CommentRequired,
             [.. returnsTo],
             outcome.Final,
@@ -330,10 +330,10 @@ internal sealed class OpenWorkItem(
         };
     }
 
-    private string ConsequenceOf(Outcome outcome, IReadOnlySet<string> hidden)
+    private string ConsequenceOf(Outcome outcome, IReadOnlySet<string> hiddenSteps)
     {
         if (!AwaitsConfirmation || outcome.Consequence is not null)
-            return new Consequences(definition, hidden, context).Describe(step, outcome);
+            return new Consequences(definition, hiddenSteps, context).Describe(step, outcome);
         return outcome.Id == "dispute"
             ? context.Say(
                 "Phiếu kiểm trở lại người đã nhập, kèm lý do.",
@@ -358,7 +358,7 @@ internal sealed class OpenWorkItem(
 
     private SharedRowView? SharedRow()
     {
-        if (WorkItemViews.Row(step, item, offer.Marks, offer.Sheet?.Quota, context) is not { } row)
+        if (WorkItemViews.BuildSharedRow(step, item, offer.Marks, offer.Sheet?.Quota, context) is not { } row)
             return null;
         var sameForAll = step.Together!.Same.Zip(offer.Same, (same, values) =>
             new SameForAllView(context.Say(same.Label), values)
@@ -382,6 +382,6 @@ internal sealed class OpenWorkItem(
     private string? Translate(Text? text) => text is { } given ? context.Say(given) : null;
 
     /// <summary>A key column is not folded away, like a key field.</summary>
-    private static FieldView WithExpectation(FieldView column, Field? table) =>
-        table?.Fields.Any(own => own.Key && own.Id == column.Id) == true ? column with { IsExpected = true } : column;
+    private static FieldView MarkKeyColumnExpected(FieldView column, Field? table) =>
+        table?.Fields.Any(field => field.Key && field.Id == column.Id) == true ? column with { IsExpected = true } : column;
 }

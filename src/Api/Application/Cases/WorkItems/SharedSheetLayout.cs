@@ -81,14 +81,14 @@ internal static class SharedSheetLayout
             Lines =
             [
                 .. lines
-                    .Select(group => Line([.. group]))
-                    .Select(line => line with { MustWait = Waits(line, casesHere) }),
+                    .Select(group => BuildLine([.. group]))
+                    .Select(line => line with { MustWait = IsBlockedByObstacle(line, casesHere) }),
             ],
         };
     }
 
     /// <summary>An obstacle is ignored if other rows of this sheet will remove it.</summary>
-    private static bool Waits(BulkLineView line, HashSet<string> casesHere) =>
+    private static bool IsBlockedByObstacle(BulkLineView line, HashSet<string> casesHere) =>
         line is { IsOpen: true, Rows.Count: 1 }
         && line.Item!.Obstacles.Any(obstacle =>
             obstacle.First.IsEmpty || !obstacle.First.All(id => casesHere.Contains(id.ToString()))
@@ -130,7 +130,7 @@ internal static class SharedSheetLayout
     private static OutcomeView[] CommonOutcomes(WorkItemView[] items) =>
         [
             .. SimpleOutcomes(items[0])
-                .Where(outcome => items.All(item => item.Outcomes.Any(own => own.Id == outcome.Id))),
+                .Where(outcome => items.All(item => item.Outcomes.Any(offered => offered.Id == outcome.Id))),
         ];
 
     private static FieldView AsSharedField(FieldView field, WorkItemView[] items, bool isList)
@@ -170,7 +170,7 @@ internal static class SharedSheetLayout
         }
     }
 
-    private static BulkLineView Line(IReadOnlyList<BulkCompletionRowView> rows)
+    private static BulkLineView BuildLine(IReadOnlyList<BulkCompletionRowView> rows)
     {
         var line = new BulkLineView(rows);
         if (!line.IsOpen || line.Item is not { Together: { } layout } item)

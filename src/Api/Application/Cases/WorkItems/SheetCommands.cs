@@ -31,18 +31,18 @@ public sealed class SheetCommands(
         IReadOnlyList<SheetRowRequest> rows
     )
     {
-        var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
+        var (refusals, commands) = await BuildCommandsAsync(viewer, sheet, rows);
         var written = await guards.WriteAsync(
             [.. commands.Select(command => (command.Case, command.Command))],
             views.Context(viewer, Language.Vietnamese),
-            async ofGuards =>
+            async guardRefusals =>
             {
-                var allowed = commands.Where((_, at) => ofGuards[at] is null).ToArray();
+                var allowed = commands.Where((_, index) => guardRefusals[index] is null).ToArray();
                 var results = await runner.RunInOrderSkippingRefusedAsync([
                     .. allowed.Select(command => (command.Case.Id, command.Command)),
                 ]);
                 return commands
-                    .Zip(ofGuards)
+                    .Zip(guardRefusals)
                     .Where(pair => pair.Second is not null)
                     .Concat(allowed.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
             }
@@ -50,10 +50,10 @@ public sealed class SheetCommands(
         foreach (var (entry, refusal) in written)
             refusals[entry.At] = refusal;
         // these rows were done or claimed in the meantime; the single command reports what happened to each
-        foreach (var at in IndexesOfDepartedRows(refusals, commands))
-            refusals[at] = rows[at] is { PutOff: { } putOff } row
+        foreach (var index in IndexesOfRowsNotOnSheet(refusals, commands))
+            refusals[index] = rows[index] is { PutOff: { } putOff } row
                 ? (await taskCommands.PutOffAsync(viewer, row.Key, putOff)).Refusal
-                : (await taskCommands.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
+                : (await taskCommands.CompleteAsync(viewer, rows[index].Key, rows[index].Completion!)).Refusal;
         return refusals;
     }
 
@@ -64,21 +64,21 @@ public sealed class SheetCommands(
         IReadOnlyList<SheetRowRequest> rows
     )
     {
-        var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
+        var (refusals, commands) = await BuildCommandsAsync(viewer, sheet, rows);
         (CaseState, Command)[] batch = [.. commands.Select(command => (command.Case, command.Command))];
         foreach (
-            var (entry, ofEngine, ofGuards) in commands.Zip(
+            var (entry, engineRefusal, guardRefusal) in commands.Zip(
                 await dryRuns.RefusalsOfAsync(batch),
                 await guards.CheckAsync(batch, views.Context(viewer, Language.Vietnamese))
             )
         )
-            refusals[entry.At] = ofEngine ?? ofGuards;
-        foreach (var at in IndexesOfDepartedRows(refusals, commands))
-            refusals[at] = Refusal.AlreadyDone;
+            refusals[entry.At] = engineRefusal ?? guardRefusal;
+        foreach (var index in IndexesOfRowsNotOnSheet(refusals, commands))
+            refusals[index] = Refusal.AlreadyDone;
         return refusals;
     }
 
-    private async Task<(Refusal?[] Refusals, List<(int At, CaseState Case, Command Command)> Commands)> CommandsAsync(
+    private async Task<(Refusal?[] Refusals, List<(int At, CaseState Case, Command Command)> Commands)> BuildCommandsAsync(
         Viewer viewer,
         SheetKey sheet,
         IReadOnlyList<SheetRowRequest> rows
@@ -94,10 +94,10 @@ public sealed class SheetCommands(
         var context = views.Context(viewer, Language.Vietnamese);
         var refusals = new Refusal?[rows.Count];
         var commands = new List<(int At, CaseState Case, Command Command)>(rows.Count);
-        foreach (var (at, row) in rows.Index())
+        foreach (var (index, row) in rows.Index())
         {
             if (
-                row.Completion is { } completion && (refusals[at] = CompleteRequests.Validate(completion)) is not null
+                row.Completion is { } completion && (refusals[index] = CompleteRequests.Validate(completion)) is not null
                 || !open.TryGetValue(row.Key, out var found)
             )
                 continue;
@@ -105,13 +105,13 @@ public sealed class SheetCommands(
             Command command = row.PutOff is { } putOff
                 ? WorkItemCommands.PutOffCommand(row.Key, putOff, by)
                 : SavedPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found);
-            commands.Add((at, found.State, command));
+            commands.Add((index, found.State, command));
         }
         return (refusals, commands);
     }
 
     /// <summary>Rows that are not on the sheet any more.</summary>
-    private static int[] IndexesOfDepartedRows(
+    private static int[] IndexesOfRowsNotOnSheet(
         Refusal?[] refusals,
         List<(int At, CaseState Case, Command Command)> commands
     ) =>
@@ -119,6 +119,6 @@ public sealed class SheetCommands(
             .. Enumerable
                 .Range(0, refusals.Length)
                 .Except(commands.Select(command => command.At))
-                .Where(at => refusals[at] is null),
+                .Where(index => refusals[index] is null),
         ];
 }

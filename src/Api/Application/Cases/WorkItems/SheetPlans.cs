@@ -24,8 +24,8 @@ internal static class SheetPlans
     /// <summary>Returns the sheets that go to the same post of the viewer as this one. Empty if there is no other.</summary>
     public static PlannedSheet[] List(SheetKey sheet, Definition[] procedures, Viewer viewer, Language language)
     {
-        var steps = procedures.SelectMany(Sort).Where(step => !step.Class.IsNeedToKnow()).ToArray();
-        var ownPosts = steps
+        var steps = procedures.SelectMany(SheetStepsInOrder).Where(step => !step.Class.IsNeedToKnow()).ToArray();
+        var viewerPosts = steps
             .Where(step => step.Together!.Sheet == sheet.Sheet)
             .SelectMany(PostsOf)
             .Where(wanted =>
@@ -35,7 +35,7 @@ internal static class SheetPlans
         PlannedSheet[] plan =
         [
             .. from step in steps
-            where ownPosts.Overlaps(PostsOf(step))
+            where viewerPosts.Overlaps(PostsOf(step))
             group step.Label.In(language) by step.Together!.Sheet into labels
             select new PlannedSheet(
                 NameOf(labels.Key, procedures).In(language),
@@ -46,7 +46,7 @@ internal static class SheetPlans
         return plan.Length > 1 ? plan : [];
     }
 
-    private static IEnumerable<HumanStep> Sort(Definition definition)
+    private static IEnumerable<HumanStep> SheetStepsInOrder(Definition definition)
     {
         var steps = StepsOnSheets(definition).ToArray();
         return steps

@@ -73,7 +73,7 @@ public sealed record SheetQuota(
             [
                 .. groups.Select(group => new SheetQuotaGroup(
                     group.Name,
-                    group.Words(best, lower).In(language),
+                    group.Describe(best, lower).In(language),
                     group.Refusal(best)?.In(language),
                     [.. group.Over],
                     [.. group.Tied],
@@ -87,13 +87,13 @@ public sealed record SheetQuota(
     }
 
     /// <summary>Returns the row with the form's current values. It may have been moved down a grade, or have votes from a tie-break.</summary>
-    private static QuotaRow RowOf(BulkCompletionRowView row, string? chosen, bool isDecided)
+    private static QuotaRow RowOf(BulkCompletionRowView row, string? gradeField, bool isDecided)
     {
-        var own = row.Item!.Together!.Quota!.Row;
-        return own with
+        var offeredRow = row.Item!.Together!.Quota!.Row;
+        return offeredRow with
         {
             Key = row.Key.ToString(),
-            Grade = TextOf(chosen) is { Length: > 0 } typed ? typed : own.Grade,
+            Grade = TextOf(gradeField) is { Length: > 0 } typed ? typed : offeredRow.Grade,
             TieFor = TypedNumber.ReadCount(TextOf(GradedFields.TieFor)),
             TakesNoPlace = TextOf(GradedFields.Down) == "true" || !isDecided,
         };

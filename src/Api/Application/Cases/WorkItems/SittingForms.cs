@@ -92,7 +92,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             {
                 Position = meeting.LastPlaceVoted + items.Count + 1,
             };
-            var item = new ItemFormView(line, ItemRows.WayOf(entry));
+            var item = new ItemFormView(line, ItemRows.TreatmentOf(entry));
             items.Add(await WithCountsAsync(item, vote, ItemRows.OnDay(entry, day), by, context));
         }
         return items;
@@ -117,13 +117,13 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             if (!open.TryGetValue(line.Id, out var vote))
             {
                 items.Add(
-                    new(line.With(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemTreatments.NotCalled)
+                    new(line.WithResult(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemTreatments.NotCalled)
                 );
                 continue;
             }
             var entry = typed.TryGetValue(line.Id, out var row) ? row : item.Entry;
             var fitsBlock = waiting[line.Id].FitsBlock;
-            var view = new ItemFormView(line, entry is null ? UsualWay(vote, fitsBlock) : ItemRows.WayOf(entry))
+            var view = new ItemFormView(line, entry is null ? DefaultTreatment(vote, fitsBlock) : ItemRows.TreatmentOf(entry))
             {
                 FitsBlock = fitsBlock,
                 IsGraded = vote.Step.RuleOfGrades is not null,
@@ -132,7 +132,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             items.Add(
                 view.Way switch
                 {
-                    ItemTreatments.Own => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
+                    ItemTreatments.Separate => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
                     ItemTreatments.PutOff => view with
                     {
                         Fields = FieldViews.Build(
@@ -151,10 +151,10 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         return items;
 
         // "No objection" may have been ticked before this item was added.
-        string UsualWay(UncountedVote vote, bool fitsBlock) =>
+        string DefaultTreatment(UncountedVote vote, bool fitsBlock) =>
             fitsBlock && !vote.Item.MustBeDiscussed && Value.GetValue(form, SittingFields.NoObjection).YesNo != true
                 ? ItemTreatments.Block
-                : ItemTreatments.Own;
+                : ItemTreatments.Separate;
     }
 
     /// <summary>Adds the vote's own form, without the fields that the sitting supplies for all items.</summary>
@@ -174,15 +174,15 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             vote.Definition,
             offer,
             draft,
-            demo: false,
+            withExamples: false,
             vote.Definition.SecretSteps(),
             context
         );
-        var own = work.Form.Fields.Where(field =>
+        var itemFields = work.Form.Fields.Where(field =>
             field is { ReadOnly: false, Private: false, Type: not FieldType.File }
-            && !SittingFields.OfAllItems.Contains(field.Id)
+            && !SittingFields.FilledForAllItems.Contains(field.Id)
             // a sitting's form has tellers of its own, and may have hundreds of items
-            && !(field.Id == VoteSheetFields.Teller && WaitingVote.IsAt(vote.Step))
+            && !(field.Id == VoteSheetFields.Teller && WaitingVote.IsCommitteeVote(vote.Step))
         );
         return item with
         {
@@ -192,16 +192,16 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                     $"Needs {needs.Needed} of {needs.Base.Size}"
                 )
                 : work.Trouble,
-            Fields = [.. own.Select(AsAsked)],
+            Fields = [.. itemFields.Select(WithInitialValue)],
         };
 
-        FieldView AsAsked(FieldView field)
+        FieldView WithInitialValue(FieldView field)
         {
             // an entered count means that the cell has voted, so counts are never prefilled
-            var isOfCell = !WaitingVote.IsAt(vote.Step);
-            if (isOfCell && field.Id is VoteSheetFields.For or VoteSheetFields.Against)
+            var isCellVote = !WaitingVote.IsCommitteeVote(vote.Step);
+            if (isCellVote && field.Id is VoteSheetFields.For or VoteSheetFields.Against)
                 return field;
-            if (!isOfCell && field.Id == VoteSheetFields.Form)
+            if (!isCellVote && field.Id == VoteSheetFields.Form)
                 return WithVotingMethods(field, vote.Step, context);
             return field with { Value = field.Value ?? FieldViews.GetValue(offer.Prefill, field.Id) };
         }
@@ -211,7 +211,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
     {
         OptionView[] all =
         [
-            new(VoteSheetFields.MemberCard, context.Say(VoteSheetFields.OpenVoteAtSitting(step))),
+            new(VoteSheetFields.MemberCard, context.Say(VoteSheetFields.OpenVoteNameAtSitting(step))),
             new(VoteSheetFields.SecretBallot, context.Say("Bỏ phiếu kín", "Secret ballot")),
         ];
         var permitted = all.IntersectBy(field.Options!.Select(option => option.Id), option => option.Id).ToArray();

@@ -23,17 +23,17 @@ internal static class VoidedForms
         var step = open.Case.Definition.Step(item.Step);
         var readable = CorrectionAccess.CorrectableFields(open.Case, sent, viewer);
         var unchanged = UnchangedSince(sent, open);
-        var typed = step
-            .Fields.Where(field => readable.Contains(field.Id) && ReadsOnly(field, unchanged))
+        var keptFields = step
+            .Fields.Where(field => readable.Contains(field.Id) && IsPrefilledOnlyFrom(field, unchanged))
             .Select(field => field.Id)
             .ToHashSet();
-        var values = sent.Data.EnumerateObject().Where(field => typed.Contains(field.Name));
+        var values = sent.Data.EnumerateObject().Where(field => keptFields.Contains(field.Name));
         return JsonSerializer.SerializeToElement(values.ToDictionary(field => field.Name, field => field.Value));
     }
 
-    private static bool ReadsOnly(Field field, HashSet<string> sources) =>
+    private static bool IsPrefilledOnlyFrom(Field field, HashSet<string> sources) =>
         (field.Prefill?.References ?? []).All(reference => sources.Contains(reference.Name.Split('.')[0]))
-        && field.Fields.All(column => ReadsOnly(column, sources));
+        && field.Fields.All(column => IsPrefilledOnlyFrom(column, sources));
 
     /// <summary>
     /// Returns the prefill sources that have not changed since the form was sent. "today" is included, because such a

@@ -12,15 +12,15 @@ internal static class VoteViews
 {
     public static VoteView Build(OfferedVote vote, ViewContext context)
     {
-        var names = vote.Base.Counted.OrderBy(voter => NameOrder.GetKey(voter.Name), StringComparer.Ordinal);
-        var who = vote.Committee
+        var voters = vote.Base.Counted.OrderBy(voter => NameOrder.GetKey(voter.Name), StringComparer.Ordinal);
+        var votersLabel = vote.Committee
             ? context.Say("tổng số ủy viên", "all members of the body")
             : context.Say("đảng viên chính thức", "full members");
         var threshold = vote.Threshold.Threshold.Threshold;
         var quorum = vote.Quorum.Threshold.Threshold;
         var basis = context.Say(vote.Threshold.ViWithSource, vote.Threshold.EnWithSource);
         var size = vote.Base.Size;
-        var nobodyCounts =
+        var noVotersMessage =
             size == 0
                 ? context.Say(
                     "Chưa có ai được tính để biểu quyết vào ngày này.",
@@ -31,7 +31,7 @@ internal static class VoteViews
             Base: size,
             Counted:
             [
-                .. names.Select(voter => new CountedView(
+                .. voters.Select(voter => new CountedView(
                     voter.Member.Value,
                     voter.Name,
                     voter.Reason?.In(context.Language)
@@ -47,19 +47,19 @@ internal static class VoteViews
             ],
             Quorum: vote.QuorumNeeded,
             Needed: vote.Needed,
-            Threshold: $"{context.Say(threshold.Vi, threshold.En)} {who}",
+            Threshold: $"{context.Say(threshold.Vi, threshold.En)} {votersLabel}",
             Basis: basis,
             Body: $"{context.Organisations.Bodies.LabelOf(vote.Body).In(context.Language)}, {context.OrganisationName(vote.Organisation)}",
-            Words: nobodyCounts
+            Words: noVotersMessage
                 ?? context.Say(
-                    $"Cần {OutOf.Vi(vote.Needed, size)} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",
-                    $"Needs {vote.Needed} of {size} votes ({threshold.En} of {who} – {Source(vote.Threshold, context)})"
+                    $"Cần {OutOf.Vi(vote.Needed, size)} phiếu ({threshold.Vi} {votersLabel} – {Source(vote.Threshold, context)})",
+                    $"Needs {vote.Needed} of {size} votes ({threshold.En} of {votersLabel} – {Source(vote.Threshold, context)})"
                 ),
             Committee: vote.Committee,
-            QuorumWords: nobodyCounts
+            QuorumWords: noVotersMessage
                 ?? context.Say(
-                    $"Cần có mặt ít nhất {OutOf.Vi(vote.QuorumNeeded, size)} ({quorum.Vi}{Assumed(vote.Quorum, context)})",
-                    $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{Assumed(vote.Quorum, context)})"
+                    $"Cần có mặt ít nhất {OutOf.Vi(vote.QuorumNeeded, size)} ({quorum.Vi}{AssumedSuffix(vote.Quorum, context)})",
+                    $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{AssumedSuffix(vote.Quorum, context)})"
                 )
         )
         {
@@ -70,6 +70,6 @@ internal static class VoteViews
     private static string Source(RuleValue rule, ViewContext context) =>
         rule.Basis?.ToString() ?? context.Say("giả định, chờ xác nhận", "assumed, to be confirmed");
 
-    private static string Assumed(RuleValue rule, ViewContext context) =>
+    private static string AssumedSuffix(RuleValue rule, ViewContext context) =>
         rule.State == Confidence.Assumed ? context.Say("; giả định", "; assumed") : "";
 }

@@ -74,15 +74,15 @@ public sealed class WorkItemCommands(
         }
 
         var command = CompleteRequests.ToCommandWithPassages(first, request, context);
-        var ofCompanions = companions.Select(companion => (companion.Case, companion.Command));
-        var result = await guards.WriteAsync([(first.State, command), .. ofCompanions], context, WriteAsync);
+        var companionCommands = companions.Select(companion => (companion.Case, companion.Command));
+        var result = await guards.WriteAsync([(first.State, command), .. companionCommands], context, WriteAsync);
         return (result, refusals);
 
-        async Task<CommandResult> WriteAsync(IReadOnlyList<Refusal?> ofGuards)
+        async Task<CommandResult> WriteAsync(IReadOnlyList<Refusal?> guardRefusals)
         {
-            if (ofGuards[0] is { } ofFirst)
-                return CommandResult.Refused(ofFirst);
-            foreach (var (companion, refusal) in companions.Zip(ofGuards.Skip(1)))
+            if (guardRefusals[0] is { } firstRefusal)
+                return CommandResult.Refused(firstRefusal);
+            foreach (var (companion, refusal) in companions.Zip(guardRefusals.Skip(1)))
                 refusals[companion.Index] = refusal;
             var passed = companions.FindAll(companion => refusals[companion.Index] is null);
             if (SittingChangedBy(first, command) is { } sitting)
@@ -117,10 +117,10 @@ public sealed class WorkItemCommands(
     /// if the answers are valid.
     /// </summary>
     public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, CompleteRequest request) =>
-        (await TryAsync(viewer, key, request)).Refusal;
+        (await DryRunAsync(viewer, key, request)).Refusal;
 
     /// <summary>Returns what completing would do now, or why it would be refused. Changes nothing.</summary>
-    public async Task<Result<Accepted>> TryAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
+    public async Task<Result<Accepted>> DryRunAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
     {
         if (CompleteRequests.Validate(request) is { } invalid)
             return invalid;
@@ -145,7 +145,7 @@ public sealed class WorkItemCommands(
     )
     {
         if (
-            (await TryAsync(viewer, key, request)).Value is not { } accepted
+            (await DryRunAsync(viewer, key, request)).Value is not { } accepted
             || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
         )
             return [];
@@ -154,7 +154,7 @@ public sealed class WorkItemCommands(
 
     /// <summary>Builds the completion request from the saved draft; null if there is no draft.</summary>
     /// <param name="version">if given and the saved draft has another version, the result is null</param>
-    public async Task<CompleteRequest?> DraftedAsync(Viewer viewer, WorkItemKey key, int? version = null) =>
+    public async Task<CompleteRequest?> RequestFromDraftAsync(Viewer viewer, WorkItemKey key, int? version = null) =>
         await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored
         && (version is null || stored.Version == version)
             ? CompleteRequests.FromDraft(stored)
@@ -193,7 +193,7 @@ public sealed class WorkItemCommands(
         var sent = found
             ?.Entries.SelectMany(entry => entry.Events)
             .OfType<WorkItemCompleted>()
-            .LastOrDefault(done => done.WorkItem == key.Item && !found.State.Waits(key.Item));
+            .LastOrDefault(done => done.WorkItem == key.Item && !found.State.IsWorkItemOpen(key.Item));
         var chosen =
             sent is not null
             && (found!.Definition.Nodes.GetValueOrDefault(sent.Step) as HumanStep)?.Outcomes.Any(outcome =>
@@ -251,7 +251,7 @@ public sealed class WorkItemCommands(
         var data = FormDraft.Write(request with { Passages = passages }, found.Item.Version);
         if (!Draft.Fits(data.GetRawText()))
             return new(null, Refusals.TooLarge(Draft.MaxBytes));
-        if (OverLimit(found, request) is { } tooLong)
+        if (CheckLimits(found, request) is { } tooLong)
             return new(null, tooLong);
         if (await drafts.SaveAsync(key.Case, key.Item, viewer.Person, data, request.Version) is { } saved)
             return new(saved);
@@ -266,22 +266,22 @@ public sealed class WorkItemCommands(
     /// </summary>
     public async Task<Refusal?> CheckLimitsAsync(Viewer viewer, WorkItemKey key, DraftRequest request) =>
         await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } found
-            ? OverLimit(found, request)
+            ? CheckLimits(found, request)
             : null;
 
     /// <summary>
     /// Checks the limits of the form. Fields that were already too long in the stored draft are accepted, so that its
     /// author can reach the page on which to shorten them.
     /// </summary>
-    private static Refusal? OverLimit(FoundWorkItem found, DraftRequest request)
+    private static Refusal? CheckLimits(FoundWorkItem found, DraftRequest request)
     {
         var step = found.Case.Definition.Step(found.Item.Step);
         var refusal = FormLimits.Check(step, request.Data, request.Comment, request.Passages);
         if (refusal is null || found.Draft is null)
             return refusal;
         var stored = CompleteRequests.FromDraft(found.Draft);
-        var ofStored = FormLimits.Check(step, stored.Data, stored.Comment, stored.Passages);
-        return ofStored is not null && refusal.Errors.Keys.All(ofStored.Errors.ContainsKey) ? null : refusal;
+        var storedRefusal = FormLimits.Check(step, stored.Data, stored.Comment, stored.Passages);
+        return storedRefusal is not null && refusal.Errors.Keys.All(storedRefusal.Errors.ContainsKey) ? null : refusal;
     }
 
     private Sitting? SittingChangedBy(FoundWorkItem open, CompleteWorkItem completion) =>
@@ -300,14 +300,14 @@ public sealed class WorkItemCommands(
     internal async Task<CommandResult> RunAsync(
         Viewer viewer,
         WorkItemKey key,
-        Func<Actor, Command> command,
+        Func<Actor, Command> createCommand,
         Idempotency? idempotency
     )
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
-            var toRun = command(Actors.For(viewer, open.State, open.Item, context));
+            var toRun = createCommand(Actors.For(viewer, open.State, open.Item, context));
             if (toRun is CompleteWorkItem sent)
                 toRun = SavedPassages.AddTo(sent, open);
             if (toRun is CompleteWorkItem completion && SittingChangedBy(open, completion) is { } sitting)
@@ -330,7 +330,7 @@ public sealed class WorkItemCommands(
         return CaseCommands.Result(
             await runner.RunAsync(
                 key.Case,
-                command(Actors.FromViewer(viewer, found.State.Organisation, context)),
+                createCommand(Actors.FromViewer(viewer, found.State.Organisation, context)),
                 idempotency
             )
         );

@@ -31,10 +31,10 @@ public sealed class WorkItemQueries(
 )
 {
     // this is more than a single meeting can handle; any further work stays on the sheet
-    private const int MaxLines = 20;
+    private const int MaxAgendaLines = 20;
 
     /// <summary>A list longer than this does not build a form for each row, because all rows are answered alike.</summary>
-    public const int LongList = 100;
+    public const int LongListThreshold = 100;
 
     /// <summary>
     /// Returns a task, or null if the viewer may not see it. <paramref name="typed"/> holds the form's current values, which are shown
@@ -48,9 +48,9 @@ public sealed class WorkItemQueries(
     )
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
-            return await PastAsync(viewer, key, language);
+            return await FinishedTaskAsync(viewer, key, language);
         var definition = views.Definition(found.State);
-        var readingAgenda = definition.Step(found.Item.Step).Agenda is { } sheet
+        var agendaTask = definition.Step(found.Item.Step).Agenda is { } sheet
             ? AgendaAsync(sheet, found, views.Context(viewer, language))
             : null;
         var context = await views.ContextAsync(viewer, language, found.State);
@@ -61,10 +61,10 @@ public sealed class WorkItemQueries(
         var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data, withExamples: demo.On);
         if (draft is null && VoidedForms.Find(found, viewer) is { } voided)
         {
-            var start = FormFields.Over(offer.Prefill, voided);
-            offer = await dryRuns.OfferAsync(found.State, key.Item, by, start, withExamples: demo.On) with
+            var initialValues = FormFields.Overlay(offer.Prefill, voided);
+            offer = await dryRuns.OfferAsync(found.State, key.Item, by, initialValues, withExamples: demo.On) with
             {
-                Prefill = start,
+                Prefill = initialValues,
             };
         }
         if (demo.On)
@@ -98,7 +98,7 @@ public sealed class WorkItemQueries(
             AskedBy = AskedBy(found.State, context),
             HasAnswersBelow = unitRequest?.DueBelow is not null,
             AnswersRequest = unitRequest?.Answer is not null,
-            BaseChanged = baseChanges.About(vote),
+            BaseChanged = baseChanges.NoteFor(vote),
         };
         var hidesPassages = viewer.IsOfflineCopy && item.DevicePermit is { MayPrintPrivate: true };
         if (item is { Mine: true, Prints: true } && !hidesPassages)
@@ -110,9 +110,9 @@ public sealed class WorkItemQueries(
             };
         if (!offer.Foreseen.IsEmpty)
             item = item with { Foreseen = await impacts.DescribeAsync(offer.Foreseen, context) };
-        if (readingAgenda is null)
+        if (agendaTask is null)
             return item;
-        var agenda = await readingAgenda;
+        var agenda = await agendaTask;
         return item with { Agenda = agenda.Sheets, Lines = agenda.Lines };
     }
 
@@ -123,9 +123,9 @@ public sealed class WorkItemQueries(
         ViewContext context
     )
     {
-        var (ofMeeting, waiting) = await inbox.AgendaAsync(sheet, meeting.State.Organisation, context);
-        var ownKey = new WorkItemKey(meeting.State.Id, meeting.Item.Id);
-        var lines = waiting.Where(other => other.Key != ownKey).Take(MaxLines).ToArray();
+        var (meetingSheets, waiting) = await inbox.AgendaAsync(sheet, meeting.State.Organisation, context);
+        var meetingKey = new WorkItemKey(meeting.State.Id, meeting.Item.Id);
+        var lines = waiting.Where(other => other.Key != meetingKey).Take(MaxAgendaLines).ToArray();
         var tasks = new Dictionary<WorkItemKey, WorkItemView>();
         foreach (var keys in lines.GroupBy(line => line.Sheet, line => line.Key))
         foreach (var work in await OnSheetAsync(context.Viewer, keys.Key, context.Language, keys.ToHashSet()))
@@ -134,7 +134,7 @@ public sealed class WorkItemQueries(
             .Select(line => tasks.GetValueOrDefault(line.Key))
             .OfType<WorkItemView>()
             .Where(work => work is { Mine: true, State: "open" or "claimed" });
-        return (ofMeeting, [.. open.Select(AgendaLines.Build)]);
+        return (meetingSheets, [.. open.Select(AgendaLines.Build)]);
     }
 
     /// <summary>Returns the dossier lines of a task with all their photos. Only the case's history has those.</summary>
@@ -209,7 +209,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>Returns only the cases that the viewer may see.</summary>
-    public async Task<IReadOnlyList<CaseReference>> VisibleAsync(
+    public async Task<IReadOnlyList<CaseReference>> VisibleCasesAsync(
         Viewer viewer,
         IReadOnlyCollection<CaseId> ids,
         Language language
@@ -282,8 +282,8 @@ public sealed class WorkItemQueries(
             ))
             .ToArray();
         // among rows with the same questions, only the first one gets a full form
-        HashSet<LoadedRow> brief =
-            rows.Count <= LongList
+        HashSet<LoadedRow> briefRows =
+            rows.Count <= LongListThreshold
                 ? []
                 :
                 [
@@ -292,22 +292,22 @@ public sealed class WorkItemQueries(
                         .GroupBy(row => row.FormKey)
                         .SelectMany(alike => alike.Skip(1)),
                 ];
-        LoadedRow[] full = [.. found.Where(row => !brief.Contains(row))];
-        var items = await FullViewsAsync(full, isLongList: rows.Count > LongList, context);
-        if (brief.Count == 0)
+        LoadedRow[] fullRows = [.. found.Where(row => !briefRows.Contains(row))];
+        var items = await FullViewsAsync(fullRows, isLongList: rows.Count > LongListThreshold, context);
+        if (briefRows.Count == 0)
             return items;
-        var first = full.Zip(items)
+        var firstViewByForm = fullRows.Zip(items)
             .Where(pair => pair.First.Work.Draft is null)
             .GroupBy(pair => pair.First.FormKey)
             .ToDictionary(alike => alike.Key, alike => alike.First().Second);
-        LoadedRow[] others = [.. brief];
-        var shown = await dryRuns.RowsAsync([
+        LoadedRow[] others = [.. briefRows];
+        var shown = await dryRuns.OfferLinesAsync([
             .. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By)),
         ]);
         foreach (var (row, line) in others.Zip(shown))
             items.Add(
                 WorkItemViews.FromFirstRow(
-                    first[row.FormKey],
+                    firstViewByForm[row.FormKey],
                     row.Work.State,
                     row.Work.Item,
                     row.Definition,
@@ -333,37 +333,37 @@ public sealed class WorkItemQueries(
             withExamples: demo.On
         );
         var marked = await namesakes.MarkAsync([.. offers], context);
-        var secret = rows.DistinctBy(row => row.Definition.VersionId)
+        var secretStepsByVersion = rows.DistinctBy(row => row.Definition.VersionId)
             .ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
         var votes = rows.Zip(marked, (row, offer) =>
                 BaseChangeNotes.OpenVote.Find(row.Work.State, row.Work.Item, row.Definition, offer)
             )
             .ToArray();
         var baseChanges = await BaseChangeNotes.LoadAsync(members, votes, context);
-        WorkItemView Show(LoadedRow row, int at) =>
+        WorkItemView BuildView(LoadedRow row, int index) =>
             WorkItemViews.Build(
                 row.Work.State,
                 row.Work.Item,
                 row.Definition,
-                marked[at],
-                drafts[at],
+                marked[index],
+                drafts[index],
                 demo.On,
-                secret[row.Definition.VersionId].Except([row.Step.Id]),
+                secretStepsByVersion[row.Definition.VersionId].Except([row.Step.Id]),
                 context
             ) with
             {
-                BaseChanged = baseChanges.About(votes[at]),
+                BaseChanged = baseChanges.NoteFor(votes[index]),
             };
-        var items = (similar.Count == 0 ? rows.Select(Show) : rows.AsParallel().AsOrdered().Select(Show)).ToList();
+        var items = (similar.Count == 0 ? rows.Select(BuildView) : rows.AsParallel().AsOrdered().Select(BuildView)).ToList();
         if (similar.Count > 0)
         {
-            var whole = rows.Zip(items)
+            var fullViewByForm = rows.Zip(items)
                 .Where(pair => !similar.Contains(pair.First))
                 .ToDictionary(pair => pair.First.FormKey, pair => pair.Second);
             items =
             [
                 .. rows.Zip(items, (row, item) =>
-                    similar.Contains(row) ? WorkItemViews.WithChoicesOf(whole[row.FormKey], item) : item
+                    similar.Contains(row) ? WorkItemViews.WithChoicesOf(fullViewByForm[row.FormKey], item) : item
                 ),
             ];
         }
@@ -381,8 +381,8 @@ public sealed class WorkItemQueries(
     {
         if (typed.Count == 0)
             return [];
-        var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
-        var lines = await dryRuns.RowsAsync(rows);
+        var (rows, context) = await PrepareDryRunsAsync(viewer, sheet, typed, language);
+        var lines = await dryRuns.OfferLinesAsync(rows);
         return rows.Zip(lines)
             .Where(pair => pair.Second.Warnings.Length > 0)
             .ToDictionary(
@@ -404,7 +404,7 @@ public sealed class WorkItemQueries(
     {
         if (typed.Count == 0)
             return [];
-        var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
+        var (rows, context) = await PrepareDryRunsAsync(viewer, sheet, typed, language);
         var offers = await dryRuns.OfferManyAsync(rows, withExamples: false);
         return rows.Zip(offers, (row, offer) => (Key: new WorkItemKey(row.Case.Id, row.Item.Id), Offer: offer))
             .Where(row => row.Offer.Sheet?.Result is not null && !row.Offer.NotAsked.Contains(PaperConfirmation.Id))
@@ -424,7 +424,7 @@ public sealed class WorkItemQueries(
     {
         if (typed.Count == 0)
             return [];
-        var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
+        var (rows, context) = await PrepareDryRunsAsync(viewer, sheet, typed, language);
         var offers = await dryRuns.OfferManyAsync(rows, withExamples: false);
         return rows.Zip(offers)
             .ToDictionary(
@@ -438,7 +438,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>Returns a dry run with the typed values for each typed row.</summary>
-    private async Task<(SheetDryRun[] Rows, ViewContext Context)> DryRunsAsync(
+    private async Task<(SheetDryRun[] Rows, ViewContext Context)> PrepareDryRunsAsync(
         Viewer viewer,
         SheetKey sheet,
         IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
@@ -470,7 +470,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>Returns a task that is no longer open, as far as the viewer may see the case.</summary>
-    private async Task<WorkItemView?> PastAsync(Viewer viewer, WorkItemKey key, Language language)
+    private async Task<WorkItemView?> FinishedTaskAsync(Viewer viewer, WorkItemKey key, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)
             return null;
@@ -478,7 +478,7 @@ public sealed class WorkItemQueries(
         if (events.OfType<WorkItemOpened>().FirstOrDefault(opened => opened.Item.Id == key.Item) is not { } opened)
             return null;
         var done = events.OfType<WorkItemCompleted>().Any(completed => completed.WorkItem == key.Item);
-        return WorkItemViews.Past(
+        return WorkItemViews.BuildFinished(
             found.State,
             opened.Item,
             done,

@@ -16,13 +16,13 @@ public static class WorkItemViews
         Definition definition,
         Offer offer,
         FormDraft? draft,
-        bool demo,
-        IReadOnlySet<string> hidden,
+        bool withExamples,
+        IReadOnlySet<string> hiddenSteps,
         ViewContext context
     )
     {
         var withNames = WithNamesOfRows(offer, context);
-        return new OpenWorkItem(@case, item, definition, offer, withNames).ToView(draft, demo, hidden);
+        return new OpenWorkItem(@case, item, definition, offer, withNames).ToView(draft, withExamples, hiddenSteps);
     }
 
     private static ViewContext WithNamesOfRows(Offer offer, ViewContext context)
@@ -67,8 +67,8 @@ public static class WorkItemViews
     )
     {
         var step = StepDay.AddTo(definition.Step(item.Step), definition);
-        var row = Row(step, item, offer.Marks, offer.Quota, context)!;
-        var own = FieldViews
+        var row = BuildSharedRow(step, item, offer.Marks, offer.Quota, context)!;
+        var rowFields = FieldViews
             .Build(
                 [.. step.Fields.Where(field => row.Columns.Contains(field.Id) || row.Own.Contains(field.Id))],
                 new FormSources(
@@ -87,8 +87,8 @@ public static class WorkItemViews
             .ToDictionary(field => field.Id);
         FieldView WithRowValue(FieldView field)
         {
-            if (own.GetValueOrDefault(field.Id) is { } ownField)
-                return ownField with
+            if (rowFields.GetValueOrDefault(field.Id) is { } rowField)
+                return rowField with
                 {
                     Options = field.Options,
                     Shown = field.Shown,
@@ -111,7 +111,7 @@ public static class WorkItemViews
                     Sheet = [.. entered.Sheet.Select(WithRowValue)],
                 }
                 : null,
-            Sheet = first.Sheet is { } beside ? beside with { Result = null } : null,
+            Sheet = first.Sheet is { } sheet ? sheet with { Result = null } : null,
             Together = row,
             Obstacles = [],
             DevicePermit = @case.Class.IsNeedToKnow() ? null : first.DevicePermit,
@@ -121,7 +121,7 @@ public static class WorkItemViews
         };
     }
 
-    internal static SharedRowView? Row(
+    internal static SharedRowView? BuildSharedRow(
         HumanStep step,
         WorkItem item,
         IReadOnlyList<string> marks,
@@ -165,7 +165,7 @@ public static class WorkItemViews
 
     /// <summary>Work that has left the viewer's sheet: done, closed, or waiting for a second person.</summary>
     /// <param name="isDone">null: it is still open</param>
-    public static WorkItemView Gone(
+    public static WorkItemView BuildRemovedFromSheet(
         CaseState @case,
         WorkItem item,
         bool? isDone,
@@ -173,18 +173,18 @@ public static class WorkItemViews
         ViewContext context
     )
     {
-        var past = Past(@case, item, isDone == true, definition, context);
+        var past = BuildFinished(@case, item, isDone == true, definition, context);
         return isDone is null
             ? past with
             {
                 State = "confirm",
-                Together = Row(definition.Step(item.Step), item, [], null, context),
+                Together = BuildSharedRow(definition.Step(item.Step), item, [], null, context),
             }
             : past;
     }
 
     /// <summary>A task that is done or closed: what it was, without a form to fill in.</summary>
-    public static WorkItemView Past(
+    public static WorkItemView BuildFinished(
         CaseState @case,
         WorkItem item,
         bool done,

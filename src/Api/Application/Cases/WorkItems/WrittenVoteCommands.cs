@@ -36,7 +36,7 @@ public sealed record WrittenRoundView(
 {
     internal static WrittenRoundView From(WrittenRound round, PersonId viewer)
     {
-        var keeps = round.IsKeptBy(viewer);
+        var keeps = round.IsManagedBy(viewer);
         return new(round.AskedBy.Name, round.Until, keeps, [.. round.Members.Select(ViewOf)]);
 
         AskedMemberView ViewOf(AskedMember member)

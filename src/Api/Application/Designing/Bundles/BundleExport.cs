@@ -31,7 +31,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
     {
         var overridden = OverrideKinds
             .All.SelectMany(context.All)
-            .Where(item => item.Own(context.Today) is not null)
+            .Where(item => item.FindActiveOverride(context.Today) is not null)
             .ToArray();
         var templates = TemplateTexts.On(context.Shipped, context.Layer, context.Today);
         var needed = overridden.Where(IsUsed).ToList();
@@ -42,7 +42,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
         bool IsUsed(OverridableItem item) =>
             item.Kind is TemplateKind
                 ? TemplateKind.UsesOf(item.Key, templates, [workflow.Definition]).Any()
-                : item.Kind.UsedIn(workflow, item.Key).Any();
+                : item.Kind.FindUsages(workflow, item.Key).Any();
     }
 
     /// <summary>

@@ -71,7 +71,7 @@ public sealed class BundleImport(
     )
     {
         var procedure = incoming.DefinitionId ?? "";
-        if (procedure.Length == 0 || !ForeignIds.IsOurs(procedure))
+        if (procedure.Length == 0 || !ForeignIds.HasOurFormat(procedure))
             return DefinitionRefusals.BadId(procedure);
         var draft = withPublication
             ? WorkflowDocument.Parse(incoming.Write(procedure, "draft", 1)).ToDefinition()
@@ -95,7 +95,7 @@ public sealed class BundleImport(
 
         var toImport = contents.Overrides.Where(item => ShouldImport(item.View)).ToArray();
         var deferred = toImport.Where(item => withPublication && item.View.Exists).ToArray();
-        incoming.SetInProcedure(PendingOverrides.Property, FileOf(deferred));
+        incoming.SetInProcedure(PendingOverrides.Property, WriteOverrideFile(deferred));
         var saved = await definitions.ImportAsync(incoming, null, overwrite, viewer, cancel);
         if (saved.Refusal is { } notSaved)
             return notSaved;
@@ -116,7 +116,7 @@ public sealed class BundleImport(
         bool ShouldImport(BundleItemView item) => chosen.ContainsKey(item.Id) && !item.Same;
     }
 
-    private JsonNode? FileOf(BundledOverride[] items)
+    private JsonNode? WriteOverrideFile(BundledOverride[] items)
     {
         var entries = OverrideFileReader.EntriesOf(items.SelectMany(item => item.Lines), OverrideSet.Empty);
         return items.Length == 0

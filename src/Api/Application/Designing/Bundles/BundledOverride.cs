@@ -20,7 +20,7 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
     {
         var first = lines[0];
         var kind = OverrideKinds.Find(first.Kind);
-        var revision = string.Join(',', context.Layer.Standing(first.Kind, first.Key).Select(entry => entry.Number));
+        var revision = string.Join(',', context.Layer.CurrentEntriesOf(first.Kind, first.Key).Select(entry => entry.Number));
         var view = new BundleItemView(IdOf(first), kind?.Name.In(language) ?? first.Kind, first.Key, revision)
         {
             Fault = lines.FirstOrDefault(line => line.Fault is not null)?.Fault?.In(language),
@@ -29,8 +29,8 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
             return new(view, []);
 
         // A province's value has its own key, but it replaces the country's value.
-        var existing = context.Find(kind, first.Key) ?? context.Find(kind, kind.CountsBy(first.Key) ?? first.Key);
-        var localContent = existing?.Shown(context.Today).Content;
+        var existing = context.Find(kind, first.Key) ?? context.Find(kind, kind.DeadlineRuleOf(first.Key) ?? first.Key);
+        var localContent = existing?.PeriodToShow(context.Today).Content;
         var changes = existing is null ? [.. lines] : ChangesOf(lines, kind, context);
         var latestContent = lines.LastOrDefault(line => line.Content is not null)?.Content ?? localContent;
         view = view with
@@ -44,7 +44,7 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
         return new(view, changes);
 
         string Describe(JsonElement? content) =>
-            (content is { } value ? kind.Words(first.Key, value, context) : new Text("Dùng lại bản gốc", "Default")).In(
+            (content is { } value ? kind.DescribeContent(first.Key, value, context) : new Text("Dùng lại bản gốc", "Default")).In(
                 language
             );
     }

@@ -15,7 +15,7 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
         "Không đọc được tên hoặc nội dung của kịch bản này.",
         "The name or the content of this scenario cannot be read."
     );
-    private static readonly Text InRealCell = new(
+    private static readonly Text UsesRealCellWarning = new(
         "Kịch bản này dùng một chi bộ thật của nơi xuất tệp; ở đây có thể không chạy đúng.",
         "This scenario uses a real cell from the office that exported it, so it may fail here."
     );
@@ -28,14 +28,14 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
             : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(existing.Json)));
         var view = new BundleItemView($"scenario/{name}", Kind.In(language), name, revision);
         var unknown = UnknownProperties.CheckScenario(content).FirstOrDefault()?.Sentence.In(language);
-        if (!StoredScenario.IsName(name) || Read(json) is not { } scenario)
+        if (!StoredScenario.IsValidName(name) || Read(json) is not { } scenario)
             return new(view with { Fault = unknown ?? Unreadable.In(language) }, name, json);
         view = view with
         {
             Name = string.IsNullOrWhiteSpace(scenario.Name) ? name : scenario.Name,
             Exists = existing is not null,
             Same = existing is not null && JsonElement.DeepEquals(JsonElement.Parse(existing.Json), content),
-            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? InRealCell.In(language) : unknown,
+            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? UsesRealCellWarning.In(language) : unknown,
         };
         return new(view, name, json);
     }

@@ -43,7 +43,7 @@ internal sealed class PendingOverrides
         [
             .. OverrideFileReader
                 .EntriesOf(changes, current.Overrides)
-                .Select(entry => Completed(entry, ReasonOf(draft), context)),
+                .Select(entry => WithReasonAndShippedValue(entry, ReasonOf(draft), context)),
         ];
     }
 
@@ -57,7 +57,7 @@ internal sealed class PendingOverrides
     public IEnumerable<Text> Sentences => Entries.Select(SentenceOf);
 
     /// <summary>Returns the entries that restore what a publication has replaced. A later entry for the same day stays.</summary>
-    public static OverrideEntry[] Undoing(Definition published, ReferenceData current, DateOnly today)
+    public static OverrideEntry[] EntriesToUndo(Definition published, ReferenceData current, DateOnly today)
     {
         var overrides = current.Overrides;
         var entered = overrides.Entries.Where(entry => entry.Reason == ReasonOf(published)).ToArray();
@@ -65,7 +65,7 @@ internal sealed class PendingOverrides
         var context = current.ContextOn(today);
         var restored =
             from entry in entered
-            where overrides.Standing(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
+            where overrides.CurrentEntriesOf(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
             where
                 OverridableItem.Find(OverrideKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore)
                     is not null
@@ -75,7 +75,7 @@ internal sealed class PendingOverrides
                     Content = null,
                     Basis = null,
                 }
-            select Completed(
+            select WithReasonAndShippedValue(
                 earlier with
                 {
                     From = entry.From,
@@ -90,7 +90,7 @@ internal sealed class PendingOverrides
     private static string ReasonOf(Definition version) =>
         $"Công bố cùng quy trình “{version.Name.Vi}”, phiên bản {version.Version}";
 
-    private static OverrideEntry Completed(OverrideEntry entry, string reason, OverrideContext context) =>
+    private static OverrideEntry WithReasonAndShippedValue(OverrideEntry entry, string reason, OverrideContext context) =>
         entry with
         {
             Reason = reason,
@@ -105,7 +105,7 @@ internal sealed class PendingOverrides
     {
         var kind = OverrideKinds.Find(entry.Kind)!;
         var words = entry.Content is { } content
-            ? kind.Words(entry.Key, content, current.ContextOn(today))
+            ? kind.DescribeContent(entry.Key, content, current.ContextOn(today))
             : new("dùng lại bản gốc", "default");
         return new(
             $"{kind.Name.Vi}, cho mọi quy trình từ {entry.From.Print()}: {words.Vi}",

@@ -26,14 +26,14 @@ public sealed class FileCheck
     {
         var found = FoundFiles.FromPath(path);
         var check = new FileCheck();
-        check.Check(found, WorkflowsAround(path) ?? shipped, today);
+        check.Check(found, FindWorkflowsFolder(path) ?? shipped, today);
         var problems = check
             .problems.OrderBy(problem => problem.File, StringComparer.Ordinal)
             .ThenBy(problem => problem.Line);
         return new(found.Procedures.Length, check.trials.Sum(trial => trial.ScenariosRun), [.. problems.Distinct()]);
     }
 
-    private static string? WorkflowsAround(string? path)
+    private static string? FindWorkflowsFolder(string? path)
     {
         while (path is not null && !File.Exists(Path.Combine(path, "rules", "competence.json")))
             path = Path.GetDirectoryName(path);
@@ -50,16 +50,16 @@ public sealed class FileCheck
         // errors in the other procedures are ignored here; they are reported when those files are checked
         var others = FoundFiles
             .JsonFilesIn(workflows)
-            .Where(path => Path.GetFileName(path) == ProcedureFile.UsualName)
+            .Where(path => Path.GetFileName(path) == ProcedureFile.DefaultFileName)
             .Except(found.Procedures)
             .Select(path => Read(path, faults: []))
             .OfType<ProcedureFile>();
         var known = procedures
-            .OrderBy(procedure => Path.GetFileName(procedure.File.Path) != ProcedureFile.UsualName)
+            .OrderBy(procedure => Path.GetFileName(procedure.File.Path) != ProcedureFile.DefaultFileName)
             .Concat(others)
             .DistinctBy(procedure => procedure.Definition.Id)
             .ToDictionary(procedure => procedure.Definition.Id);
-        if (OfficeOf(workflows, [.. known.Values.Select(procedure => procedure.Definition)], today) is not { } office)
+        if (CreateSampleOffice(workflows, [.. known.Values.Select(procedure => procedure.Definition)], today) is not { } office)
             return;
 
         var trialOf = procedures.ToDictionary(procedure => procedure, procedure => CheckAndRehearse(procedure, office));
@@ -113,7 +113,7 @@ public sealed class FileCheck
     }
 
     /// <summary>Returns null if the rules or calendars cannot be read.</summary>
-    private SampleOffice? OfficeOf(string workflows, Definition[] procedures, DateOnly today)
+    private SampleOffice? CreateSampleOffice(string workflows, Definition[] procedures, DateOnly today)
     {
         var faults = DataFolders
             .SelectMany(name => FoundFiles.JsonFilesIn(Path.Combine(workflows, name)))

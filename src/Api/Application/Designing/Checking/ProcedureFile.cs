@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Designing.Checking;
 /// <summary>A procedure in a file, read as an import would read it.</summary>
 internal sealed class ProcedureFile
 {
-    public const string UsualName = "workflow.json";
+    public const string DefaultFileName = "workflow.json";
 
     public ProcedureFile(JsonFile file)
     {
@@ -31,7 +31,7 @@ internal sealed class ProcedureFile
     {
         var path = problem switch
         {
-            { Path: "" } => PathWhenRead(problem) ?? PathOf(problem.Node),
+            { Path: "" } => PathFromReader(problem) ?? PathOf(problem.Node),
             { Node: null } => $"$.customProperties.procedure.{problem.Path}",
             _ => $"{PathOf(problem.Node)}.{problem.Path}",
         };
@@ -52,7 +52,7 @@ internal sealed class ProcedureFile
     /// A check gives no path for a problem outside the steps, such as a connection. The readers report the same problem
     /// with a path.
     /// </summary>
-    private string? PathWhenRead(DefinitionProblem problem) =>
+    private string? PathFromReader(DefinitionProblem problem) =>
         Document
             .Problems.Concat(UnknownProperties.List(Document))
             .FirstOrDefault(read => read.Sentence == problem.Sentence && read.Node == problem.Node)

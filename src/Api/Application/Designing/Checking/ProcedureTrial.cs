@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Designing.Checking;
 internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice office)
 {
     private readonly Definition definition = procedure.Definition;
-    private readonly ReferenceData data = office.With(procedure.Definition);
+    private readonly ReferenceData data = office.ReferenceDataWith(procedure.Definition);
 
     /// <summary>How many variants of scenarios were run so far.</summary>
     public int ScenariosRun { get; private set; }
@@ -23,14 +23,14 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     public List<FileProblem> Defects()
     {
         var facts = ReferenceDataCache.CheckFacts(data, office.Today);
-        var ofOverrides = office
+        var overrideProblems = office
             .OverridesIn(definition)
             .Faults.Select(fault =>
                 procedure.File.ReportProblem($"$.{ProcedureBundle.Property}", Severity.Error, fault.En)
             );
         List<FileProblem> problems =
         [
-            .. ofOverrides,
+            .. overrideProblems,
             .. DefinitionChecks.Defects(procedure.Document, facts).Select(procedure.Locate),
         ];
         var hasErrors = problems.Exists(problem => problem.Severity == Severity.Error);
@@ -50,7 +50,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             )
             .FirstOrDefault(opened => opened is not null);
         if (rehearsal is null)
-            return [NotRehearsed];
+            return [NotRehearsedWarning];
         var gaps = new PaperGaps(
             definition,
             office.Catalogue.On(data.Overrides, office.Today),
@@ -64,7 +64,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
                 severity,
                 $"{finding.Sentence.En} [rehearsal]"
             );
-        return rehearsal.IsCutShort ? findings.Append(CutShort(rehearsal)) : findings;
+        return rehearsal.IsCutShort ? findings.Append(CutShortWarning(rehearsal)) : findings;
     }
 
     public List<FileProblem> Run(ScenarioFile file)
@@ -75,7 +75,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         return problems;
     }
 
-    private FileProblem CutShort(Rehearsal rehearsal)
+    private FileProblem CutShortWarning(Rehearsal rehearsal)
     {
         string[] outcomes = [.. Rehearsal.OutcomesOf(definition)];
         var covered = outcomes.Count(rehearsal.Reached.Contains);
@@ -86,7 +86,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         );
     }
 
-    private FileProblem NotRehearsed =>
+    private FileProblem NotRehearsedWarning =>
         procedure.File.ReportProblem(
             "$.customProperties.procedure.start",
             Severity.Warning,

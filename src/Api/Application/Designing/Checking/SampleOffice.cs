@@ -41,7 +41,7 @@ internal sealed class SampleOffice
     public PendingOverrides OverridesIn(Definition definition) => new(definition, data, Today);
 
     /// <summary>The reference data as it would be with this procedure published.</summary>
-    public ReferenceData With(Definition definition)
+    public ReferenceData ReferenceDataWith(Definition definition)
     {
         var others = procedures.Where(other => other.Id != definition.Id);
         return OverridesIn(definition).Applied with

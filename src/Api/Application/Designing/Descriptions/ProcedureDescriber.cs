@@ -61,7 +61,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         var node = definition[step.Id];
         var cited = BasesOf(RulesOf(node))
             .Select(basis => basis.Article is null ? basis.Number : $"{basis.Number}, {basis.Article}");
-        if (node is HumanStep { Basis: { } typed } && !context.Rules.Knows(typed))
+        if (node is HumanStep { Basis: { } typed } && !context.Rules.IsKnown(typed))
             cited = cited.Prepend(typed);
         var name = node.OnlyWhen is null ? node.Label.Vi : $"{node.Label.Vi} (chỉ làm khi đúng điều kiện)";
         return new(step.Number, name, step.IsMain, PathsOf(step))
@@ -78,7 +78,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
                 FinishNode or EndNode => "",
                 _ => "Hệ thống tự làm",
             },
-            Deadline = DeadlineOf(node),
+            Deadline = DescribeDeadline(node),
             Papers = [.. PapersOf(node).Distinct()],
             Grounds = [.. cited.Distinct()],
             EndsCase = node is FinishNode,
@@ -127,20 +127,20 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
             .Concat(filed.Select(definition.DossierLine).OfType<DossierLine>().Select(line => line.Name.Vi));
     }
 
-    private string DeadlineOf(Node node) =>
+    private string DescribeDeadline(Node node) =>
         (node as HumanStep)?.Deadline switch
         {
             null => "",
-            { Lasts.IsEmpty: false } own => string.Join(
+            { Lasts.IsEmpty: false } withLengths => string.Join(
                 " hoặc ",
-                own.Lasts.Select(length => length.Length.Vi).Distinct()
-            ) + StartOf(own),
+                withLengths.Lasts.Select(length => length.Length.Vi).Distinct()
+            ) + DescribeStart(withLengths),
             { Rule: null, Due: { } due } when LengthsIn(due) is { Length: > 0 } lengths => string.Join("; ", lengths),
-            var deadline => LengthOf(deadline.Rule),
+            var deadline => DescribeLength(deadline.Rule),
         };
 
     /// <summary>Names the field from whose day a deadline counts, if there is one.</summary>
-    private string StartOf(StepDeadline deadline)
+    private string DescribeStart(StepDeadline deadline)
     {
         if ((deadline.From as PathTerm)?.Path.Split('.') is not [var step, var id] || !steps.ContainsKey(step))
             return "";
@@ -155,16 +155,16 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         [
             .. due
                 .References.Where(reference => reference.IsRule && ValueOf(reference.Name)?.Content is DurationRule)
-                .Select(rule => LengthOf(rule.Name, inFull: true))
+                .Select(rule => DescribeLength(rule.Name, inFull: true))
                 .Distinct(),
         ];
 
-    private string LengthOf(string? rule, bool inFull = false) =>
+    private string DescribeLength(string? rule, bool inFull = false) =>
         ValueOf(rule) is { } value
             ? (inFull ? value.Vi : value.Short?.Vi ?? value.Vi) + (value.State == Confidence.Assumed ? "*" : "")
             : "theo ngày của từng hồ sơ";
 
-    private string Describe(Span span) => $"{span.Name.Vi}: {LengthOf(span.Rule)}";
+    private string Describe(Span span) => $"{span.Name.Vi}: {DescribeLength(span.Rule)}";
 
     private static string Describe(DossierLine line) =>
         line is { Required: true, When: null } ? line.Name.Vi : $"{line.Name.Vi} (tùy trường hợp)";
@@ -201,7 +201,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         rules.Select(rule => ValueOf(rule)?.Basis).OfType<LegalBasis>();
 
     private RuleValue? ValueOf(string? rule) =>
-        rule is not null && context.Rules.Knows(rule) && context.Rules.TryAt(rule, context.Today, out var value)
+        rule is not null && context.Rules.IsKnown(rule) && context.Rules.TryAt(rule, context.Today, out var value)
             ? value
             : null;
 }

@@ -33,8 +33,8 @@ internal static class CaseFlowchart
             var times = @case.Visits.GetValueOrDefault(node.Id)?.Count ?? 0;
             var state = StateOf(node, @case, wasReached: times > 0 || reached.Contains(node.Id));
             var isAhead = state == "ahead";
-            var stateWords = WordsOf(state, times, context);
-            var line = isAhead ? "" : LineOf(progress[node.Id].LastOrDefault(), context);
+            var stateWords = DescribeState(state, times, context);
+            var line = isAhead ? "" : DescribeProgress(progress[node.Id].LastOrDefault(), context);
             var details = line.Length > 0 ? line : StepWords.Caption(node, context);
             var spoken = $"{context.Say(node.Label)}: {stateWords}" + (details.Length > 0 ? $". {details}" : "");
             return new(state, isAhead ? "" : stateWords, line, spoken) { Times = times };
@@ -62,7 +62,7 @@ internal static class CaseFlowchart
         return isResult || wasReached ? "done" : "ahead";
     }
 
-    private static string WordsOf(string state, int times, ViewContext context) =>
+    private static string DescribeState(string state, int times, ViewContext context) =>
         state switch
         {
             "faulted" => context.Say("gặp trục trặc", "error"),
@@ -72,12 +72,12 @@ internal static class CaseFlowchart
             _ => context.Say("chưa đến", "not reached"),
         };
 
-    private static string LineOf(ProgressView? row, ViewContext context)
+    private static string DescribeProgress(ProgressView? row, ViewContext context)
     {
         var days = row is { Used: { } used, Allowed: { } allowed }
             ? context.Say($"{used}/{allowed} ngày làm việc", $"{used}/{allowed} working days")
             : "";
-        return StepWords.Joined(row?.On is { } day ? day.Print() : row?.By, days);
+        return StepWords.JoinParts(row?.On is { } day ? day.Print() : row?.By, days);
     }
 
     /// <summary>Reconstructs the path from the node that each token came from, and the outcome of each completed step.</summary>

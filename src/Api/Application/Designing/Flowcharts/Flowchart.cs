@@ -9,13 +9,13 @@ namespace Procedures.Api.Application.Designing.Flowcharts;
 public sealed class Flowchart
 {
     /// <summary>Two columns, for a phone.</summary>
-    public const int Narrow = 328;
+    public const int NarrowWidth = 328;
 
     /// <summary>Four columns, for a desktop screen and for A4.</summary>
-    public const int Wide = 660;
+    public const int WideWidth = 660;
 
     /// <summary>The steps whose side paths a case has taken. They are always unfolded.</summary>
-    private readonly HashSet<string> withUsedPaths;
+    private readonly HashSet<string> stepsWithUsedSidePaths;
 
     private readonly Dictionary<int, Diagram> foldedByWidth = [];
 
@@ -35,7 +35,7 @@ public sealed class Flowchart
         Taken = taken.ToHashSet();
         var reached = Tree.Steps.Values.Where(step => Notes[step.Id].State != "ahead");
         var leftByJump = Tree.Steps.Values.Where(step => step.Jumps.Any(exit => TakenTarget(step, exit) is not null));
-        withUsedPaths = [.. reached.Select(step => step.Owner).OfType<string>(), .. leftByJump.Select(step => step.Id)];
+        stepsWithUsedSidePaths = [.. reached.Select(step => step.Owner).OfType<string>(), .. leftByJump.Select(step => step.Id)];
     }
 
     internal Definition Definition { get; }
@@ -57,7 +57,7 @@ public sealed class Flowchart
         {
             if (unfolding != Unfolding.None)
                 return LayOut();
-            return foldedByWidth.TryGetValue(width, out var kept) ? kept : foldedByWidth[width] = LayOut();
+            return foldedByWidth.TryGetValue(width, out var cached) ? cached : foldedByWidth[width] = LayOut();
         }
 
         Diagram LayOut() => new DiagramLayout(this, width, unfolding.Within(Tree)).Diagram;
@@ -66,7 +66,7 @@ public sealed class Flowchart
     public FlowchartView ToView() => FlowchartViews.Build(this);
 
     internal bool IsUnfolded(string step, Unfolding unfolding) =>
-        unfolding == Unfolding.All || unfolding.Includes(Tree.Steps[step]) || withUsedPaths.Contains(step);
+        unfolding == Unfolding.All || unfolding.Includes(Tree.Steps[step]) || stepsWithUsedSidePaths.Contains(step);
 
     internal string? TakenTarget(PathStep step, StepExit exit) =>
         exit.Targets.FirstOrDefault(target => Taken.Contains(new(step.Id, exit.Port, target)));

@@ -8,7 +8,7 @@ internal static class FlowchartViews
 {
     public static FlowchartView Build(Flowchart chart)
     {
-        var layout = new DiagramLayout(chart, Flowchart.Wide, Unfolding.All);
+        var layout = new DiagramLayout(chart, Flowchart.WideWidth, Unfolding.All);
         var definedLines = chart.Definition.Lines;
         var lines = definedLines
             .Concat(chart.Taken.Except(definedLines))

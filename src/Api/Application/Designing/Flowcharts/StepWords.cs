@@ -31,16 +31,16 @@ internal static class StepWords
     public static string Caption(Node node, ViewContext context) =>
         node switch
         {
-            HumanStep step => Joined(Who(step.Who, context), Time(step, context)),
+            HumanStep step => JoinParts(DescribeAssignees(step.Who, context), DescribeTimeLimit(step, context)),
             { OnlySends: true } and ISendingStep => context.Say("gửi hệ thống khác", "to another system"),
-            { OnlySends: true } notice => context.Say("gửi ", "to ") + Who(notice.MailsTo, context),
+            { OnlySends: true } notice => context.Say("gửi ", "to ") + DescribeAssignees(notice.MailsTo, context),
             _ => "",
         };
 
-    public static string Joined(params string?[] parts) =>
+    public static string JoinParts(params string?[] parts) =>
         string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
-    public static string Who(ImmutableArray<Who> who, ViewContext context) =>
+    public static string DescribeAssignees(ImmutableArray<Who> who, ViewContext context) =>
         string.Join(
             context.Say(" hoặc ", " or "),
             who.Select(assignee =>
@@ -51,7 +51,7 @@ internal static class StepWords
             )
         );
 
-    public static string Time(HumanStep step, ViewContext context)
+    public static string DescribeTimeLimit(HumanStep step, ViewContext context)
     {
         if (step.Deadline?.Rule is { } rule)
         {

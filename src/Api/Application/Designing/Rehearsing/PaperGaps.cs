@@ -22,7 +22,7 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
     public IEnumerable<RehearsalFinding> List(Rehearsal rehearsal)
     {
         var reported = new HashSet<PrintedPaper>();
-        foreach (var moment in rehearsal.Papers.GroupBy(paper => paper.Node).SelectMany(Shortest))
+        foreach (var moment in rehearsal.Papers.GroupBy(paper => paper.Node).SelectMany(WithShortestPaths))
         {
             var papers = SimulatedPapers
                 .List(moment.Run.Province, citations, moment.Run.Case)
@@ -44,7 +44,7 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
     /// <summary>
     /// Printing is slow, so only the shortest paths to a step are checked. They have skipped the most steps.
     /// </summary>
-    private static IEnumerable<PaperMoment> Shortest(IEnumerable<PaperMoment> moments) =>
+    private static IEnumerable<PaperMoment> WithShortestPaths(IEnumerable<PaperMoment> moments) =>
         moments.OrderBy(moment => moment.Steps.Count).Take(MaxPaths);
 
     private PaperField[] GapsIn(PrintedPaper paper, MergeFieldBuilder builder)
@@ -53,23 +53,23 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
             prepared[paper] = template = Prepare(paper);
         if (template.Fields.Length == 0)
             return [];
-        var printed = template.Engine.PrintMarked(TemplateTexts.Plain, builder.Build()).Html ?? "";
+        var printed = template.Engine.PrintMarked(TemplateTexts.DefaultTemplate, builder.Build()).Html ?? "";
         var missing = BlankMarks.List(printed).Where(place => place is { IsBlank: true, IsExpected: false });
         return [.. template.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
     }
 
     private PreparedTemplate Prepare(PrintedPaper paper)
     {
-        var text = paper.OwnTextIn(draft) ?? templates.TextOf(paper.Template);
+        var text = paper.InlineTemplateIn(draft) ?? templates.TextOf(paper.Template);
         var fields = PaperWording
             .FieldsOf(draft, paper)
-            .Where(field => IsOfStep(field) && text.Contains(field.Mark, StringComparison.Ordinal));
+            .Where(field => ComesFromWorkflow(field) && text.Contains(field.Mark, StringComparison.Ordinal));
         var body = SharedPart().Replace(text, "");
-        return new(new(templates.Texts.With(TemplateTexts.Plain, body)), [.. fields]);
+        return new(new(templates.Texts.With(TemplateTexts.DefaultTemplate, body)), [.. fields]);
     }
 
     /// <summary>A gap in a member's record is no fault of the workflow.</summary>
-    private bool IsOfStep(PaperField field)
+    private bool ComesFromWorkflow(PaperField field)
     {
         var source = field.Path.Split('.')[0];
         return source is "step" or "terms" || draft.Nodes.ContainsKey(source);

@@ -24,7 +24,7 @@ public sealed record RehearsalView(
 /// <param name="Scenario">a scenario that reproduces it in the simulator</param>
 public sealed record FindingView(string Kind, string Node, TextView Text, JsonElement Scenario)
 {
-    private static readonly JsonSerializerOptions Short = new(JsonSerializerDefaults.Web)
+    private static readonly JsonSerializerOptions OmitDefaults = new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
     };
@@ -34,6 +34,6 @@ public sealed record FindingView(string Kind, string Node, TextView Text, JsonEl
             finding.Kind.ToId(),
             finding.Node,
             TextView.From(finding.Sentence),
-            JsonSerializer.SerializeToElement(new { given, finding.Steps }, Short)
+            JsonSerializer.SerializeToElement(new { given, finding.Steps }, OmitDefaults)
         );
 }

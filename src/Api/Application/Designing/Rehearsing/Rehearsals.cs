@@ -68,7 +68,7 @@ public sealed class Rehearsals(
             : ViewOf(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));
 
     /// <summary>Refuses a draft in which a case is proven to get stuck. A case that may move to it runs like a new one.</summary>
-    public async Task<Refusal?> RefusalAsync(Definition draft)
+    public async Task<Refusal?> RefuseIfDeadEndAsync(Definition draft)
     {
         foreach (var place in MayBlock(draft) ? Places.Where(cell => !HasPassed(draft, cell)) : [])
             if (RefusalOf(await RunAsync(draft, place, move: null, default)) is { } refusal)
@@ -121,7 +121,7 @@ public sealed class Rehearsals(
         CancellationToken cancel
     )
     {
-        foreach (var start in await StartsAsync(draft, cell, cancel))
+        foreach (var start in await StartingPointsAsync(draft, cell, cancel))
         {
             var given = start with { Version = move?.From.VersionId };
             var rehearsal = await simulations.PlayAsync(given, draft, referenceData.Current, Play, cancel);
@@ -146,7 +146,7 @@ public sealed class Rehearsals(
     }
 
     /// <summary>The subjects of the cell, and then those of the built-in scene in case the procedure applies to none of them.</summary>
-    private async Task<IEnumerable<ScenarioGiven>> StartsAsync(
+    private async Task<IEnumerable<ScenarioGiven>> StartingPointsAsync(
         Definition draft,
         OrganisationId? place,
         CancellationToken cancel

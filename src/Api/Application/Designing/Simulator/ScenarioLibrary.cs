@@ -100,7 +100,7 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
         CancellationToken cancel
     )
     {
-        if (!StoredScenario.IsName(name))
+        if (!StoredScenario.IsValidName(name))
             return BadName;
         if (scenarios.IsShipped(procedure, name.Trim()))
             return ReadOnly;

@@ -34,7 +34,7 @@ public sealed class ScenarioReview(
     private const int MaxEarlierVersions = 5;
 
     /// <summary>Property names ignore case, as in <see cref="Scenario.Read"/>.</summary>
-    private static readonly JsonNodeOptions AnyCase = new() { PropertyNameCaseInsensitive = true };
+    private static readonly JsonNodeOptions CaseInsensitive = new() { PropertyNameCaseInsensitive = true };
 
     public async Task<ScenarioReport> ReportAsync(Definition definition, CancellationToken cancel)
     {
@@ -80,7 +80,7 @@ public sealed class ScenarioReview(
     )
     {
         var scenario = Scenario.Read(file.Json);
-        var json = JsonNode.Parse(file.Json, AnyCase)!;
+        var json = JsonNode.Parse(file.Json, CaseInsensitive)!;
         var failed = new List<FailedScenario>();
         foreach (var (index, variant) in scenario.Cases.Index())
         {

@@ -50,19 +50,19 @@ public sealed class ScenarioRuns(
         {
             var data = today.WithoutChangesAfter(at);
             var earlier = changes.Where(change => change.At <= at).ToArray();
-            return earlier.Length == changes.Length ? data : data with { Calendars = After(earlier, today.Calendars) };
+            return earlier.Length == changes.Length ? data : data with { Calendars = CalendarsAfter(earlier, today.Calendars) };
         }
     }
 
     /// <summary>Only today's entries are stored, so a day that was entered and then removed does not come back.</summary>
-    private Calendars After(Storage.Rules.StoredCalendarChange[] changes, Calendars today)
+    private Calendars CalendarsAfter(Storage.Rules.StoredCalendarChange[] changes, Calendars today)
     {
         int[] years = [.. changes.Where(change => change.MayCoverYear).Select(change => change.Day.Year)];
         var days = changes.Select(change => (change.Organisation, change.Day)).ToHashSet();
         var edits = today.Edits.Where(edit =>
             days.Contains((edit.Organisation, edit.Day)) || (edit.Organisation is null && years.Contains(edit.Day.Year))
         );
-        return new(files.Calendar.Confirmed(years), edits);
+        return new(files.Calendar.WithConfirmedYears(years), edits);
     }
 
     /// <summary>Returns the first run that passes, or else the run under today's rules.</summary>
@@ -74,15 +74,15 @@ public sealed class ScenarioRuns(
         CancellationToken cancel
     )
     {
-        Verdict? ofToday = null;
+        Verdict? todayVerdict = null;
         foreach (var data in rules.All)
         {
             var verdict = await RunAsync(scenario, variant, definition, data, cancel);
             if (verdict.Failure is null || verdict.Run.Refusal == Simulations.TooLong)
                 return verdict;
-            ofToday ??= verdict;
+            todayVerdict ??= verdict;
         }
-        return ofToday!;
+        return todayVerdict!;
     }
 
     internal async Task<Verdict> RunAsync(
@@ -93,7 +93,7 @@ public sealed class ScenarioRuns(
         CancellationToken cancel
     )
     {
-        var ofProcedure = scenario with { Procedure = definition.Id };
-        return new(await simulations.RunAsync(ofProcedure, variant, definition, data, cancel), data);
+        var scenarioForProcedure = scenario with { Procedure = definition.Id };
+        return new(await simulations.RunAsync(scenarioForProcedure, variant, definition, data, cancel), data);
     }
 }

@@ -11,9 +11,9 @@ internal static class SimulatedMessages
 
     public static IEnumerable<SimulatedMailView> List(SimulatedCase @case, Language language) =>
         from entry in @case.Entries
-        from sent in entry.Events.Only<DataSent>()
+        from sent in entry.Events.OfKind<DataSent>()
         let lines = sent.Fields.Select(field =>
-            $"{field.Label.In(language)}: {Printed(Value.GetValue(sent.Values, field.Id))}"
+            $"{field.Label.In(language)}: {Format(Value.GetValue(sent.Values, field.Id))}"
         )
         select new SimulatedMailView(
             entry.At.Day,
@@ -23,9 +23,9 @@ internal static class SimulatedMessages
             sent.Step
         );
 
-    private static string Printed(Value value) =>
-        string.Join("; ", value.Items.Select(item => item is ObjectValue row ? Printed(row) : item.Print()));
+    private static string Format(Value value) =>
+        string.Join("; ", value.Items.Select(item => item is ObjectValue row ? Format(row) : item.Print()));
 
-    private static string Printed(ObjectValue row) =>
-        string.Join(", ", row.Json.EnumerateObject().Select(column => Printed(Value.From(column.Value))));
+    private static string Format(ObjectValue row) =>
+        string.Join(", ", row.Json.EnumerateObject().Select(column => Format(Value.From(column.Value))));
 }

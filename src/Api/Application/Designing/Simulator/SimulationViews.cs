@@ -34,7 +34,7 @@ public sealed class SimulationViews(
 
     private SimulatedProvince Province => run.Province;
 
-    public SimulationView Show(IEnumerable<DefinitionProblem> problems)
+    public SimulationView Build(IEnumerable<DefinitionProblem> problems)
     {
         var context = ContextOf(administrator);
         var @case = run.Case;
@@ -165,16 +165,16 @@ public sealed class SimulationViews(
 
     private SimulatedWorkItemView WorkItem(SimulatedCase @case, WorkItem item)
     {
-        var by = item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
-        var viewer = by is null ? administrator : ViewerOf(by);
-        var offer = Province.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
+        var firstAssignee = item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
+        var viewer = firstAssignee is null ? administrator : ViewerOf(firstAssignee);
+        var offer = Province.PreviewTask(@case, item.Id, firstAssignee is null ? Actor.Clock : SimulatedProvince.ActorOf(firstAssignee));
         var view = WorkItemViews.Build(
             @case.State,
             item,
             @case.Definition,
             offer,
             null,
-            demo: true,
+            withExamples: true,
             @case.Definition.SecretSteps().Except([item.Step]),
             ContextOf(viewer)
         );
@@ -235,7 +235,7 @@ public sealed class SimulationViews(
         var unnumbered = printed
             .SelectMany(copies => copies)
             .Where(copy => copy.Paper.Number is null)
-            .Select(copy => Unnumbered(copy.Paper, Print(copy.Paper, copy.Writer), context));
+            .Select(copy => UnnumberedPaper(copy.Paper, Print(copy.Paper, copy.Writer), context));
         return
         [
             .. issued.Concat(unnumbered).OrderBy(paper => @case.State.Written.GetValueOrDefault(paper.Step)?.Number),
@@ -249,7 +249,7 @@ public sealed class SimulationViews(
     }
 
     /// <summary>A paper that is printed from what a step has recorded, such as minutes.</summary>
-    private static SimulatedPaperView Unnumbered(CasePaper paper, string html, ViewContext context) =>
+    private static SimulatedPaperView UnnumberedPaper(CasePaper paper, string html, ViewContext context) =>
         new(
             paper.Definition.Code,
             context.Say(paper.Definition.Name),

@@ -179,11 +179,11 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         for (var loads = 0; loads < MaxLoads; loads++)
         {
             // What the register knows today counts as known on the scenario's date, too.
-            var since = Instant.StartOf(day);
+            var startOfDay = Instant.StartOf(day);
             ImmutableArray<MemberRow> rows =
             [
                 .. (await people.HistoriesAsync(cells, persons, cancel)).Select(row =>
-                    row.RecordedAt > since ? row with { RecordedAt = since } : row
+                    row.RecordedAt > startOfDay ? row with { RecordedAt = startOfDay } : row
                 ),
             ];
             if (subject is { } about && rows.All(row => row.Person != about))
@@ -205,7 +205,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             };
             var records = rows.Select(row => row.Person)
                 .Distinct()
-                .Select(person => MemberHistory.AsOf(rows.Where(row => row.Person == person), day, since))
+                .Select(person => MemberHistory.AsOf(rows.Where(row => row.Person == person), day, startOfDay))
                 .OfType<MemberRecord>()
                 .ToArray();
             var setting = new ScenarioSetting(scene, cell)

@@ -20,7 +20,7 @@ public sealed class SimulatorQueries(
     TemplateCatalogue catalogue
 )
 {
-    private static readonly Refusal Empty = new(
+    private static readonly Refusal NoSteps = new(
         "no-steps",
         "Quy trình chưa có bước nào để chạy thử.",
         "The procedure has no steps to simulate."
@@ -29,7 +29,7 @@ public sealed class SimulatorQueries(
     /// <summary>The workflow from the designer or a stored version, with the problems found while reading it.</summary>
     public sealed record WorkflowUnderTest(Definition Definition, ImmutableArray<DefinitionProblem> Problems);
 
-    public async Task<Result<WorkflowUnderTest>> DefinitionAsync(
+    public async Task<Result<WorkflowUnderTest>> FindWorkflowAsync(
         string procedure,
         JsonElement? unsaved,
         string? version,
@@ -50,7 +50,7 @@ public sealed class SimulatorQueries(
     private static Result<WorkflowUnderTest> Read(WorkflowDocument document)
     {
         var definition = document.ToDefinition();
-        return definition.Nodes.Count == 0 ? Empty : new WorkflowUnderTest(definition, document.Problems);
+        return definition.Nodes.Count == 0 ? NoSteps : new WorkflowUnderTest(definition, document.Problems);
     }
 
     public Task<Result<Simulations.Simulation>> RunAsync(
@@ -69,7 +69,7 @@ public sealed class SimulatorQueries(
             cancel
         );
 
-    public SimulationView Show(
+    public SimulationView BuildView(
         Simulations.Simulation simulation,
         WorkflowUnderTest workflow,
         Viewer viewer,
@@ -84,5 +84,5 @@ public sealed class SimulatorQueries(
             addresses,
             simulations.DataFor(workflow.Definition),
             catalogue
-        ).Show(workflow.Problems);
+        ).Build(workflow.Problems);
 }

@@ -21,7 +21,7 @@ internal sealed record GuardedCaseMoveUndo(string Procedure) : GuardedAct(Guarde
 public sealed class CaseDecisionLog(
     IDatabase database,
     WaitingUpdates updates,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -36,7 +36,7 @@ public sealed class CaseDecisionLog(
         ConcernsAllCommittees = true,
     };
 
-    private static readonly AuditAct Left = new("cases-not-updated", (row, words) =>
+    private static readonly AuditAct LeftOnOldVersion = new("cases-not-updated", (row, words) =>
         new(
             $"Để hồ sơ đang chạy của quy trình {row.OtherName} ở bản cũ, không chuyển sang phiên bản {row.Detail}.",
             $"Left the running cases of the procedure {words.ProcedureInEnglish} on their versions instead of version {row.Detail}."
@@ -57,12 +57,12 @@ public sealed class CaseDecisionLog(
     };
 
     internal Task<Refusal?> AllowMoveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
-        rule.GuardAsync(ActingUser.From(by), async guard =>
+        twoPersonRule.GuardAsync(ActingUser.From(by), async guard =>
         {
             var inForce = procedure.InForce;
             var move = new CorrectionMove(inForce.Id, inForce.VersionId, [.. procedure.Versions], reason);
             var change = await NeedsApprovalAsync(procedure.Lineage, move, isUndo: false)
-                ? ChangeOf(procedure, reason)
+                ? DescribeMove(procedure, reason)
                 : null;
             var refusal = by.Administrator
                 ? guard.Check(new GuardedCaseMove(inForce.Id, reason), change)
@@ -76,15 +76,15 @@ public sealed class CaseDecisionLog(
                     {
                         Reason = reason,
                     },
-                    [PublicationStore.Recording(move)]
+                    [PublicationStore.BuildRecordMoveCall(move)]
                 );
             return refusal;
         });
 
     internal Task<Refusal?> AllowUndoAsync(Lineage lineage, Definition inForce, CorrectionMove move, Viewer by) =>
-        rule.GuardAsync(ActingUser.From(by), async guard =>
+        twoPersonRule.GuardAsync(ActingUser.From(by), async guard =>
         {
-            var change = await NeedsApprovalAsync(lineage, move, isUndo: true) ? UndoOf(inForce) : null;
+            var change = await NeedsApprovalAsync(lineage, move, isUndo: true) ? DescribeUndo(inForce) : null;
             var refusal = by.Administrator
                 ? guard.Check(new GuardedCaseMoveUndo(inForce.Id), change)
                 : Refusal.NotAllowed;
@@ -93,15 +93,15 @@ public sealed class CaseDecisionLog(
             return refusal;
         });
 
-    internal Task ForgetAsync(CorrectionMove move) => database.WriteAsync([PublicationStore.Forgetting(move)]);
+    internal Task ForgetAsync(CorrectionMove move) => database.WriteAsync([PublicationStore.BuildForgetMoveCall(move)]);
 
-    internal Task SettleAsync(CorrectedProcedure procedure) => database.WriteAsync([Settling(procedure)]);
+    internal Task SettleAsync(CorrectedProcedure procedure) => database.WriteAsync([MarkSettledCall(procedure)]);
 
     internal Task LeaveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
-        WriteAsync(guard: null, by, Left, EntryOf(procedure.InForce) with { Reason = reason }, [Settling(procedure)]);
+        WriteAsync(guard: null, by, LeftOnOldVersion, EntryOf(procedure.InForce) with { Reason = reason }, [MarkSettledCall(procedure)]);
 
-    private static Call Settling(CorrectedProcedure procedure) =>
-        PublicationStore.Settling(procedure.InForce.Id, procedure.Lineage.InForce!.Origin!);
+    private static Call MarkSettledCall(CorrectedProcedure procedure) =>
+        PublicationStore.BuildSettleCall(procedure.InForce.Id, procedure.Lineage.InForce!.Origin!);
 
     private static AuditLogEntry EntryOf(Definition inForce) =>
         new(Other: inForce.Name.Vi, Detail: $"{inForce.Version}");
@@ -114,15 +114,15 @@ public sealed class CaseDecisionLog(
         var earlier = lineage.Versions.Where(version => move.From.Contains(version.Id));
         foreach (var version in earlier.Where(version => !version.IsShipped || !inForce.IsShipped))
         {
-            var before = await updates.OfficeAsync(isUndo ? inForce : version, default);
-            var after = await updates.OfficeAsync(isUndo ? version : inForce, default);
-            if (GuardedWorkflows.CanWiden(published, before, after) || GuardedVotes.Differ(before, after))
+            var before = await updates.ReadVersionAsync(isUndo ? inForce : version, default);
+            var after = await updates.ReadVersionAsync(isUndo ? version : inForce, default);
+            if (GuardedWorkflows.CanChangeAccess(published, before, after) || GuardedVotes.Differ(before, after))
                 return true;
         }
         return false;
     }
 
-    private AccessChange UndoOf(Definition inForce) =>
+    private AccessChange DescribeUndo(Definition inForce) =>
         new(
             new(
                 $"Hoàn tác việc chuyển hồ sơ của quy trình {inForce.Name.Vi} sang phiên bản {inForce.Version}",
@@ -138,7 +138,7 @@ public sealed class CaseDecisionLog(
             []
         );
 
-    private AccessChange ChangeOf(CorrectedProcedure procedure, string reason)
+    private AccessChange DescribeMove(CorrectedProcedure procedure, string reason)
     {
         var (name, number) = (procedure.InForce.Name, procedure.InForce.Version);
         return new(
@@ -173,7 +173,7 @@ public sealed class CaseDecisionLog(
             async transaction =>
             {
                 await (guard?.BeginAsync(transaction) ?? Task.CompletedTask);
-                var audit = await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, act, entry);
+                var audit = await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by.Person, by.Name, act, entry);
                 await transaction.CommitAsync([audit, .. otherCalls]);
                 return true;
             },

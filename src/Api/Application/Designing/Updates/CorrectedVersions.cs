@@ -108,8 +108,8 @@ public sealed class CorrectedVersions(
         if (corrections.TryGetValue((from.Id, to.Id), out var known))
             return known;
         var changed = DefinitionChanges.PathsBetween(
-            await updates.OfficeAsync(from, cancel),
-            await updates.OfficeAsync(to, cancel)
+            await updates.ReadVersionAsync(from, cancel),
+            await updates.ReadVersionAsync(to, cancel)
         );
         return corrections[(from.Id, to.Id)] = [
             .. NotesBetween(lineage, from, to).Where(note => changed.Any(note.Explains)),

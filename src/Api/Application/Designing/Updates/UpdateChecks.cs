@@ -28,15 +28,15 @@ public sealed class UpdateChecks(
         var cases = (await corrected.UnsettledAsync(lineages, default)).Select(found => found.InForce.Name);
         Text[] sentences =
         [
-            .. Naming(
+            .. ListUnderHeading(
                 new("Quy trình chờ ghép với phần đơn vị đã sửa", "Procedures to merge with your changes"),
                 waiting
             ),
-            .. Naming(
+            .. ListUnderHeading(
                 new("Mục mà cả đơn vị và bản mới đều sửa", "Overrides whose defaults have changed"),
                 ChangedOverrides(current)
             ),
-            .. Naming(
+            .. ListUnderHeading(
                 new("Hồ sơ đang chạy cần chuyển sang bản đã sửa", "Running cases to move to a corrected version"),
                 cases
             ),
@@ -55,10 +55,10 @@ public sealed class UpdateChecks(
         from kind in OverrideKinds.All
         from key in current.Overrides.Keys(kind.Id)
         let item = OverridableItem.Find(kind, key, current.Shipped, current.Overrides)
-        where item?.ChangedByBoth(clock.Today) == true
-        select kind.NameOf(key, item.Shown(clock.Today).Content);
+        where item?.HasShippedChangedSinceOverride(clock.Today) == true
+        select kind.NameOf(key, item.PeriodToShow(clock.Today).Content);
 
-    private static Text[] Naming(Text heading, IEnumerable<Text?> names)
+    private static Text[] ListUnderHeading(Text heading, IEnumerable<Text?> names)
     {
         Text[] all = [.. names.OfType<Text>()];
         if (all is [])

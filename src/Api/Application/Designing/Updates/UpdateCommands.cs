@@ -65,13 +65,13 @@ public sealed class UpdateCommands(WaitingUpdates updates, DefinitionVersionStor
 
         var merge = await updates.MergeOfAsync(update, cancel);
         var choices = request.Choices ?? [];
-        if (request.Only is null && Unanswered(merge, choices) is { } unanswered)
+        if (request.Only is null && RefuseOpenConflicts(merge, choices) is { } unanswered)
             return unanswered;
         var merged = request.Only switch
         {
-            MergeRequest.Update => await updates.UpdateOfAsync(update, cancel),
-            MergeRequest.Office => await updates.OfficeAsync(update.Office, cancel),
-            _ => merge.Result(path => choices[path] == MergeRequest.Office ? MergeSide.Office : MergeSide.Update),
+            MergeRequest.Update => await updates.UpdateSideAsync(update, cancel),
+            MergeRequest.Office => await updates.ReadVersionAsync(update.Office, cancel),
+            _ => merge.Merge(path => choices[path] == MergeRequest.Office ? MergeSide.Office : MergeSide.Update),
         };
         var replaced = lineage.Draft ?? lineage.InForce!;
         var before = new UnmergedDraft(replaced.Origin, (await versions.JsonAsync(replaced.Id, cancel))!);
@@ -95,7 +95,7 @@ public sealed class UpdateCommands(WaitingUpdates updates, DefinitionVersionStor
         return await SaveAsync(latest, WorkflowDocument.Parse(before.Json), new(before.Origin), viewer, cancel);
     }
 
-    private static Refusal? Unanswered(WorkflowMerge merge, Dictionary<string, string> choices)
+    private static Refusal? RefuseOpenConflicts(WorkflowMerge merge, Dictionary<string, string> choices)
     {
         var errors = merge
             .Conflicts.Where(conflict =>
@@ -126,7 +126,7 @@ public sealed class UpdateCommands(WaitingUpdates updates, DefinitionVersionStor
     {
         if (!IncomingDefinition.TryRead(workflow.Write(), imported: false, out var incoming, out var unreadable))
             return unreadable;
-        var saving = new DefinitionToSave(
+        var toSave = new DefinitionToSave(
             latest.Procedure,
             latest.Id,
             latest.Revision,
@@ -138,6 +138,6 @@ public sealed class UpdateCommands(WaitingUpdates updates, DefinitionVersionStor
         {
             Origin = origin,
         };
-        return await versions.SaveAsync(saving, cancel) is null ? SavedMeanwhile : null;
+        return await versions.SaveAsync(toSave, cancel) is null ? SavedMeanwhile : null;
     }
 }

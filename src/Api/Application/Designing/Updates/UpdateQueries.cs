@@ -101,15 +101,15 @@ public sealed class UpdateQueries(
         if (update is not { IsMerged: false })
             return view with
             {
-                FromUpdate = Grouped(await ShippedChangesAsync(origin, lineage, cancel), notes, language),
+                FromUpdate = GroupByNote(await ShippedChangesAsync(origin, lineage, cancel), notes, language),
             };
 
         var merge = await updates.MergeOfAsync(update, cancel);
-        var unpublished = await UnpublishedAsync(update, cancel);
+        var unpublished = await UnpublishedPathsAsync(update, cancel);
         return view with
         {
             Conflicts = [.. merge.Conflicts.Select(conflict => ViewOf(conflict, notes, update.Office, language))],
-            FromUpdate = Grouped(merge.ChangesOf(MergeSide.Update), notes, language),
+            FromUpdate = GroupByNote(merge.ChangesOf(MergeSide.Update), notes, language),
             Kept =
             [
                 .. merge
@@ -141,25 +141,25 @@ public sealed class UpdateQueries(
     {
         if (origin is null)
             return [];
-        var before = await updates.ShippedAsync(origin.Id, cancel);
+        var before = await updates.ReadShippedAsync(origin.Id, cancel);
         return DefinitionChanges.Between(
             before,
-            await updates.ShippedAsync(lineage.Newest!.Id, cancel),
+            await updates.ReadShippedAsync(lineage.Newest!.Id, cancel),
             comparison.Context
         );
     }
 
     /// <summary>The paths at which the draft differs from the office's version in force.</summary>
-    private async Task<HashSet<string>> UnpublishedAsync(WaitingUpdate update, CancellationToken cancel)
+    private async Task<HashSet<string>> UnpublishedPathsAsync(WaitingUpdate update, CancellationToken cancel)
     {
         if (update is not { Cause: UpdateCause.OwnVersion, Office.IsDraft: true })
             return [];
-        var inForce = await updates.OfficeAsync(update.Lineage.InForce!, cancel);
-        return [.. DefinitionChanges.PathsBetween(inForce, await updates.OfficeAsync(update.Office, cancel))];
+        var inForce = await updates.ReadVersionAsync(update.Lineage.InForce!, cancel);
+        return [.. DefinitionChanges.PathsBetween(inForce, await updates.ReadVersionAsync(update.Office, cancel))];
     }
 
     /// <summary>Lists the corrections of the law first, then the other notes, then changes without a note, and wording last.</summary>
-    private static List<UpdateChangeView> Grouped(
+    private static List<UpdateChangeView> GroupByNote(
         IEnumerable<DefinitionChange> changes,
         ReleaseNote[] notes,
         Language language

@@ -18,7 +18,7 @@ public sealed class WaitingUpdates(
 )
 {
     /// <summary>A cache, keyed by the id of a published version. Published versions never change.</summary>
-    private readonly ConcurrentDictionary<string, bool> hasOwnChanges = [];
+    private readonly ConcurrentDictionary<string, bool> hasOfficeChanges = [];
 
     internal Task<Lineage[]> LineagesAsync(CancellationToken cancel) => shipped.LineagesAsync(cancel);
 
@@ -50,44 +50,44 @@ public sealed class WaitingUpdates(
             );
         if (isDraftBehind)
             return new(lineage, UpdateCause.Draft, draft!, IsMerged: false);
-        if (inForce.IsShipped && lineage.LastOwn is { } own && await HasOwnChangesAsync(own, cancel))
-            return new(lineage, UpdateCause.Replaced, own, IsMerged: draft?.MergedFrom == own.Id);
+        if (inForce.IsShipped && lineage.LastOwn is { } officeVersion && await HasOfficeChangesAsync(officeVersion, cancel))
+            return new(lineage, UpdateCause.Replaced, officeVersion, IsMerged: draft?.MergedFrom == officeVersion.Id);
         return null;
     }
 
     internal async Task<WorkflowMerge> MergeOfAsync(WaitingUpdate update, CancellationToken cancel)
     {
-        var origin = update.Office.Origin is { } id ? await ShippedAsync(id, cancel) : null;
+        var origin = update.Office.Origin is { } id ? await ReadShippedAsync(id, cancel) : null;
         return new(
             origin,
-            await OfficeAsync(update.Office, cancel),
-            await UpdateOfAsync(update, cancel),
+            await ReadVersionAsync(update.Office, cancel),
+            await UpdateSideAsync(update, cancel),
             comparison.Context
         );
     }
 
     /// <summary>The changes of a replaced version go into the draft, if the office has begun one since.</summary>
-    internal Task<WorkflowDocument> UpdateOfAsync(WaitingUpdate update, CancellationToken cancel) =>
+    internal Task<WorkflowDocument> UpdateSideAsync(WaitingUpdate update, CancellationToken cancel) =>
         update is { Cause: UpdateCause.Replaced, Lineage.Draft: { } draft }
-            ? OfficeAsync(draft, cancel)
-            : ShippedAsync(update.Lineage.Newest!.Id, cancel);
+            ? ReadVersionAsync(draft, cancel)
+            : ReadShippedAsync(update.Lineage.Newest!.Id, cancel);
 
-    internal async Task<WorkflowDocument> ShippedAsync(string id, CancellationToken cancel) =>
+    internal async Task<WorkflowDocument> ReadShippedAsync(string id, CancellationToken cancel) =>
         WorkflowDocument.Parse((await shipped.JsonAsync(id, cancel))!);
 
-    internal async Task<WorkflowDocument> OfficeAsync(DefinitionVersion version, CancellationToken cancel) =>
+    internal async Task<WorkflowDocument> ReadVersionAsync(DefinitionVersion version, CancellationToken cancel) =>
         WorkflowDocument.Parse((await versions.JsonAsync(version.Id, cancel))!);
 
-    private async Task<bool> HasOwnChangesAsync(DefinitionVersion own, CancellationToken cancel)
+    private async Task<bool> HasOfficeChangesAsync(DefinitionVersion officeVersion, CancellationToken cancel)
     {
-        if (own.Origin is null)
+        if (officeVersion.Origin is null)
             return true;
-        if (hasOwnChanges.TryGetValue(own.Id, out var known))
+        if (hasOfficeChanges.TryGetValue(officeVersion.Id, out var known))
             return known;
         var changes = DefinitionChanges.PathsBetween(
-            await ShippedAsync(own.Origin, cancel),
-            await OfficeAsync(own, cancel)
+            await ReadShippedAsync(officeVersion.Origin, cancel),
+            await ReadVersionAsync(officeVersion, cancel)
         );
-        return hasOwnChanges[own.Id] = !changes.IsEmpty;
+        return hasOfficeChanges[officeVersion.Id] = !changes.IsEmpty;
     }
 }

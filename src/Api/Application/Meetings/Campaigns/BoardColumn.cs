@@ -15,11 +15,11 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
     public static IReadOnlyList<BoardColumn> List(BoardView board, Language language)
     {
         // "Hoàn thành" can also be the name of a grade. In that case, use another name for this column.
-        var usual = language.Say("Hoàn thành", "Done");
-        var name = board.Results.All(result => result.Name != usual)
-            ? usual
+        var usualName = language.Say("Hoàn thành", "Done");
+        var name = board.Results.All(result => result.Name != usualName)
+            ? usualName
             : new Text("Đã xong", "Finished").In(language);
-        BoardColumn[] done =
+        BoardColumn[] doneColumns =
         [
             new(name, null, SubCaseFilter.Done, counts => counts.Done),
             new(new Text("Tỷ lệ", "Percentage").In(language), null, null, counts => counts.Done),
@@ -28,7 +28,7 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
         foreach (var (index, milestone) in board.Milestones.Index())
         {
             if (milestone.IsDone)
-                columns.AddRange(done);
+                columns.AddRange(doneColumns);
             // Several deadlines of one step share one column, because the same cases have reached them.
             else if (milestone is { SameAs: null, IsOfSome: false })
                 columns.Add(
@@ -38,7 +38,7 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
                 );
         }
         if (board.Milestones.All(milestone => !milestone.IsDone))
-            columns.AddRange(done);
+            columns.AddRange(doneColumns);
         foreach (var (index, result) in board.Results.Index())
             columns.Add(
                 new(result.Name, null, $"{SubCaseFilter.Result}.{result.Id}", counts => counts.Results[index])

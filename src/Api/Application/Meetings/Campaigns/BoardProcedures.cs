@@ -50,6 +50,6 @@ internal static class BoardProcedures
         visible.Definition.Noted?.Record == "rating" ? visible.Stored.Launch.Period?.End.Year : null;
 
     /// <summary>Whether a milestone or a result appears on the board of that procedure.</summary>
-    public static bool Has(Campaign campaign, int? shownIndex, string? procedure) =>
-        shownIndex is not { } index || Campaign.IsOf(procedure, campaign.Opens[index].Procedure);
+    public static bool IsOnBoard(Campaign campaign, int? shownIndex, string? procedure) =>
+        shownIndex is not { } index || Campaign.AppliesTo(procedure, campaign.Opens[index].Procedure);
 }

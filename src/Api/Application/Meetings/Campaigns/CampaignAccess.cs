@@ -60,7 +60,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         var hasRestrictedAccess = stored.Class.IsNeedToKnow() && found?.Definitions.ShowsSecrets == true;
         if (stored.Class.IsNeedToKnow() && !hasRestrictedAccess)
             return null;
-        if (found is null && (await campaigns.WithRowsInAsync(viewer.Paths, [stored.Id], cancel)).Count == 0)
+        if (found is null && (await campaigns.FindWithRowsInUnitsAsync(viewer.Paths, [stored.Id], cancel)).Count == 0)
             return null;
         var isManager = await campaigns.IsAssigneeAsync(stored, viewer.Person, cancel);
         return new VisibleCampaign(stored, definition, hasRestrictedAccess, found is not null, isManager);
@@ -82,7 +82,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         CaseId[] ids = [.. list.Select(campaign => campaign.Id).Distinct()];
         var (visible, withRestrictedAccess) = await cases.VisibilityAsync(viewer.ForReads(), ids, cancel);
         var visibleCases = visible.ToHashSet();
-        var withOwnRows = await campaigns.WithRowsInAsync(
+        var withViewerRows = await campaigns.FindWithRowsInUnitsAsync(
             viewer.Paths,
             ids.Where(id => !visibleCases.Contains(id)),
             cancel
@@ -92,7 +92,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
             var seesCase = visibleCases.Contains(stored.Id);
             var isRestricted = stored.Class.IsNeedToKnow();
             var hasRestrictedAccess = isRestricted && seesCase && withRestrictedAccess.Contains(stored.Id);
-            var isVisible = isRestricted ? hasRestrictedAccess : seesCase || withOwnRows.Contains(stored.Id);
+            var isVisible = isRestricted ? hasRestrictedAccess : seesCase || withViewerRows.Contains(stored.Id);
             if (isVisible && stored.DefinitionIn(referenceData.Current) is { } definition)
                 found.Add(new(stored, definition, hasRestrictedAccess, seesCase, IsManager: false));
         }

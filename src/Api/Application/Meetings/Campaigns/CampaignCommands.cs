@@ -29,7 +29,7 @@ public sealed class CampaignCommands(
     )
     {
         var result = await cases.OpenAsync(viewer, request, idempotency);
-        if (result.ExistingCase is not { } existingCase || result.Refusal?.Code == CampaignRefusals.IsCovered)
+        if (result.ExistingCase is not { } existingCase || result.Refusal?.Code == CampaignRefusals.CoveredCode)
             return result;
         var running = (await campaigns.ListForCaseAsync(existingCase, cancel)).FirstOrDefault();
         return running is null || await caseQueries.CaseAsync(viewer, existingCase, Language.Vietnamese) is null

@@ -54,10 +54,10 @@ public sealed class CampaignLauncher(
         try
         {
             var opened = 0;
-            var launching = new Batches<StoredCampaign>(WorkKind.Launches, KeyOf, async batch =>
+            var launchWork = new Batches<StoredCampaign>(WorkKind.Launches, KeyOf, async batch =>
                 opened += await CarryOutAsync(batch[0], cancel)
             );
-            await quarantine.RunAsync(launching, await campaigns.UnfinishedAsync(cancel), cancel);
+            await quarantine.RunAsync(launchWork, await campaigns.UnfinishedAsync(cancel), cancel);
             return opened;
         }
         finally
@@ -128,7 +128,7 @@ public sealed class CampaignLauncher(
                     index,
                     last?.Last ?? -1,
                     idleCommits < CommitsUntilIdle ? Math.Min(BatchSize, CaseBatchSizeWhenBusy) : BatchSize,
-                    hold: within
+                    lockRows: within
                 );
                 return new PlannedBlock(
                     campaigns,

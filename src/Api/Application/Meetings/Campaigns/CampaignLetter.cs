@@ -16,8 +16,8 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         /// Returns words such as "hồ sơ: chưa có lịch". Before the due date, they name the milestone that is still to
         /// be reached.
         /// </summary>
-        public Text Words(bool ahead) =>
-            ahead
+        public Text Words(bool isBeforeDue) =>
+            isBeforeDue
                 ? new(
                     $"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”",
                     $"{Plural.Word(Count, "case has", "cases have")} not reached “{Milestone.Label.En}”"

@@ -24,7 +24,7 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
         return outbox.HasEitherAsync(KeyOf(campaign, letter, today), KeyOf(campaign, letter, lastWorkingDay), cancel);
     }
 
-    /// <param name="ahead">nothing in it is late yet</param>
+    /// <param name="isBeforeDue">nothing in it is late yet</param>
     /// <param name="keySuffix">a suffix of the key for a letter on another subject, so that it does not replace the day's reminder</param>
     /// <returns>false if the letter is in the outbox already</returns>
     public Task<bool> QueueAsync(
@@ -32,7 +32,7 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
         CampaignLetter letter,
         DateOnly today,
         string? note,
-        bool ahead,
+        bool isBeforeDue,
         CancellationToken cancel,
         string keySuffix = ""
     )
@@ -47,9 +47,9 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
                 campaign.Name,
                 letter.Unit,
                 referenceData.Current.Directory.NameOf(letter.Unit),
-                [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))],
+                [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(isBeforeDue), line.Count, line.Due))],
                 note.TrimOrNull(),
-                ahead
+                isBeforeDue
             );
         return outbox.QueueAsync(
             keySuffix.Length == 0

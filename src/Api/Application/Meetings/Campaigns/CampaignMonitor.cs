@@ -33,21 +33,21 @@ public sealed class CampaignMonitor(
     /// <summary>Returns how many campaigns this run ended.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
-        var endingAsking = new Batches<StoredCampaign>(WorkKind.CampaignEnds, CampaignLauncher.KeyOf, batch =>
+        var endAskingWork = new Batches<StoredCampaign>(WorkKind.CampaignEnds, CampaignLauncher.KeyOf, batch =>
             EndAskingAsync(batch[0], cancel)
         );
-        await quarantine.RunAsync(endingAsking, await campaigns.EndingAsync(cancel), cancel);
+        await quarantine.RunAsync(endAskingWork, await campaigns.EndingAsync(cancel), cancel);
         var ended = 0;
         var running = await campaigns.RunningAsync(cancel);
         Running = running.Length;
-        var withOpen = await campaigns.WithOpenAsync(running, cancel);
+        var withOpenCases = await campaigns.FilterWithOpenSubCasesAsync(running, cancel);
         foreach (var campaign in running)
         {
             var today = clock.Today;
             var definition = campaign.DefinitionIn(referenceData.Current);
             if (definition is null)
                 continue;
-            var hasOpen = withOpen.Contains((campaign.Id, campaign.Step));
+            var hasOpen = withOpenCases.Contains((campaign.Id, campaign.Step));
             var openCount = await CountOpenIfDecisiveAsync(campaign, definition, hasOpen, cancel);
             if (lastChecks.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, openCount))
                 continue;

@@ -73,11 +73,11 @@ public sealed class CampaignPreview(
             return null;
         if (
             await dryRuns.TryAsync(@case, command) is not Accepted accepted
-            || accepted.Events.Only<CampaignLaunched>() is not [var launched]
+            || accepted.Events.OfKind<CampaignLaunched>() is not [var launched]
         )
             return null;
-        if (await CoveringAsync(@case) is { } above)
-            return above.Refusal;
+        if (await FindCoveringCampaignAsync(@case) is { } coveringCampaign)
+            return coveringCampaign.Refusal;
         await foreach (
             var subject in scopes.FindAsync(campaign, launched, @case.Organisation, referenceData.Current, default)
         )
@@ -90,7 +90,7 @@ public sealed class CampaignPreview(
         );
     }
 
-    private Task<CoveringCampaign?> CoveringAsync(CaseState @case) =>
+    private Task<CoveringCampaign?> FindCoveringCampaignAsync(CaseState @case) =>
         covering.FindAsync(
             views.Definition(@case),
             @case.Organisation,
@@ -126,17 +126,17 @@ public sealed class CampaignPreview(
         {
             By = Actors.FromViewer(viewer, found.State.Organisation, context),
         };
-        if (item.Part == SubCases.Launching && await CoveringAsync(found.State) is { } above)
-            return Troubled(above.Refusal) with { CoveredBy = above.Id.ToString() };
+        if (item.Part == SubCases.Launching && await FindCoveringCampaignAsync(found.State) is { } coveringCampaign)
+            return RefusedPreview(coveringCampaign.Refusal) with { CoveredBy = coveringCampaign.Id.ToString() };
         return await dryRuns.TryAsync(found.State, launch, cancel) switch
         {
-            Refused refused => Troubled(refused.Refusal),
+            Refused refused => RefusedPreview(refused.Refusal),
             Accepted accepted when accepted.Events.OfType<CampaignLaunched>().FirstOrDefault() is { } launched =>
                 await CountAsync(campaign, launched, found.State.Organisation, context, cancel),
             _ => null,
         };
 
-        LaunchPreviewView Troubled(Refusal refusal) =>
+        LaunchPreviewView RefusedPreview(Refusal refusal) =>
             new(0, context.Today, context.Say(refusal.Sentence), [], [], new(0, []), new(0, []));
     }
 

@@ -24,7 +24,7 @@ public sealed class CampaignQueries(
     ViewContexts views
 )
 {
-    private const int UnitsOnPage = 50;
+    private const int UnitsPerPage = 50;
 
     /// <summary>A unit and all below it, dissolved ones too.</summary>
     internal static readonly DirectoryCache<OrganisationId, OrganisationId[]> EverWithin = new(
@@ -40,7 +40,7 @@ public sealed class CampaignQueries(
     ) => PageAsync(viewer, _ => true, cursor, language, cancel);
 
     /// <summary>Like <see cref="ListAsync"/>, without lower units' campaigns and recurring questions to units.</summary>
-    public Task<Page<CampaignListView>> MainAsync(
+    public Task<Page<CampaignListView>> ListMainAsync(
         Viewer viewer,
         string? cursor,
         Language language,
@@ -52,7 +52,7 @@ public sealed class CampaignQueries(
     {
         var reader = views.ReaderOf(unit);
         var context = views.Context(reader, Language.Vietnamese);
-        var running = await campaigns.RunningWithinAsync(context.Organisations.ReachAt(unit, context.Today));
+        var running = await campaigns.RunningWithinAsync(context.Organisations.PathPrefixAt(unit, context.Today));
         List<VisibleCampaign> visible = [.. running.Where(IsMain).Select(access.ForUnits).OfType<VisibleCampaign>()];
         return (await CountAsync(visible, context, default)).FindAll(campaign => campaign.Scope > 0);
 
@@ -71,17 +71,17 @@ public sealed class CampaignQueries(
     }
 
     /// <summary>One of <see cref="RunningAsync"/>, counted for each unit directly below. Empty below a grassroots organisation.</summary>
-    internal async Task<Dictionary<OrganisationId, Tally>> BelowAsync(OrganisationId unit, CampaignListView campaign)
+    internal async Task<Dictionary<OrganisationId, Tally>> CountByChildUnitAsync(OrganisationId unit, CampaignListView campaign)
     {
         var reader = views.ReaderOf(unit);
-        var ofCase = await campaigns.ListForCaseAsync(new CaseId(Guid.Parse(campaign.Id)), default);
-        var stored = ofCase.FirstOrDefault(candidate => candidate.Step == campaign.Step);
+        var caseCampaigns = await campaigns.ListForCaseAsync(new CaseId(Guid.Parse(campaign.Id)), default);
+        var stored = caseCampaigns.FirstOrDefault(candidate => candidate.Step == campaign.Step);
         if (stored is null || access.ForUnits(stored) is not { } visible)
             return [];
         var context = views.Context(reader, Language.Vietnamese);
         var opens = BoardProcedures.ShownIndex(visible.Definition, null);
         var tallies = await VisibleTalliesAsync(visible, context, opens, default);
-        return TallySums.Below(unit, tallies, context.Organisations, context.Today).ToDictionary();
+        return TallySums.SumByChildUnit(unit, tallies, context.Organisations, context.Today).ToDictionary();
     }
 
     /// <summary>A campaign belongs to the unit that it covers. Its launching case may belong to a lower unit.</summary>
@@ -151,10 +151,10 @@ public sealed class CampaignQueries(
                 : (new Instant(long.MaxValue), new CaseId(Guid.Empty));
         var heads = await campaigns.LaunchedBeforeAsync(viewer.ForReads(), launched, after, cancel);
         var page = new List<VisibleCampaign>();
-        foreach (var batch in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
-            if (page.Count <= SubCaseStore.Size)
+        foreach (var batch in heads.Where(isWanted).Chunk(SubCaseStore.PageSize + 1))
+            if (page.Count <= SubCaseStore.PageSize)
                 page.AddRange(await access.VisibleAsync(viewer, await campaigns.ListWholeAsync(batch, cancel), cancel));
-        var visible = page.Take(SubCaseStore.Size).ToList();
+        var visible = page.Take(SubCaseStore.PageSize).ToList();
         return new(
             await CountAsync(visible, context, cancel),
             page.Count > visible.Count
@@ -177,7 +177,7 @@ public sealed class CampaignQueries(
             var shown = group.Select(campaign =>
                 (campaign.Stored, BoardProcedures.ShownIndex(campaign.Definition, null))
             );
-            OrganisationId[]? only = group.Key ? null : [.. OwnOrganisations(context)];
+            OrganisationId[]? only = group.Key ? null : [.. ViewerOrganisations(context)];
             foreach (var (campaign, counts) in await campaigns.TalliesAsync([.. shown], only, context.Today, cancel))
                 tallies[campaign] = counts;
         }
@@ -185,10 +185,10 @@ public sealed class CampaignQueries(
         var items = new List<CampaignListView>(visible.Count);
         foreach (var (stored, definition, hasRestrictedAccess, _, _) in visible)
         {
-            var own = await LimitToViewerAsync(tallies[(stored.Id, stored.Step)], hasRestrictedAccess, context, path =>
-                PartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
+            var viewerTallies = await LimitToViewerAsync(tallies[(stored.Id, stored.Step)], hasRestrictedAccess, context, path =>
+                CountPartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
             );
-            var total = TallySums.Sum(own.Values, context.Today);
+            var total = TallySums.Sum(viewerTallies.Values, context.Today);
             items.Add(
                 new(
                     stored.Id.ToString(),
@@ -196,7 +196,7 @@ public sealed class CampaignQueries(
                     context.Say(NameOf(stored)),
                     stored.LaunchedAt.Day,
                     stored.State,
-                    CampaignWords.State(stored.State, context),
+                    CampaignWords.DescribeState(stored.State, context),
                     total.Scope,
                     total.Done,
                     total.Share.PercentIn(context.Language),
@@ -211,7 +211,7 @@ public sealed class CampaignQueries(
         return items;
 
         // Count a part of a unit for all campaigns of the page at once.
-        async Task<Tally> PartAsync(StoredCampaign stored, int? opens, string path)
+        async Task<Tally> CountPartAsync(StoredCampaign stored, int? opens, string path)
         {
             if (!parts.TryGetValue(path, out var counts))
                 parts.Add(
@@ -241,7 +241,7 @@ public sealed class CampaignQueries(
         if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return null;
         var context = views.Context(viewer, language);
-        var top = TopFor(viewer, visible, context);
+        var top = TopUnitFor(viewer, visible, context);
         var shownUnit = unit is { } requested ? new OrganisationId(requested) : top;
         if (
             context.Organisations.Find(shownUnit) is null
@@ -258,13 +258,13 @@ public sealed class CampaignQueries(
         var choices = UnitChoices.List(all.Keys, visible.Definition, context);
         var milestoneIndex = filter?.MilestoneIn(visible.Definition);
         var counted = milestoneIndex is { } milestone
-            ? await OfMilestoneAsync(visible, milestone, shownUnit, opens, context, cancel)
+            ? await TalliesForMilestoneAsync(visible, milestone, shownUnit, opens, context, cancel)
             : all;
         var filtered =
             filter is null || filter == UnitFilter.None
                 ? counted
                 : counted.Where(pair => filter.Matches(pair.Key, context.Organisations, context.Today)).ToDictionary();
-        var units = TallySums.Below(shownUnit, filtered, context.Organisations, context.Today);
+        var units = TallySums.SumByChildUnit(shownUnit, filtered, context.Organisations, context.Today);
         var unitPath = context.Organisations.PathAt(shownUnit, context.Today);
         var isFiltered = milestoneIndex is not null || all.Count > filtered.Count;
         var seesUnit = viewer.Paths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
@@ -275,7 +275,7 @@ public sealed class CampaignQueries(
                 ? TallySums.Sum(filtered.Values, context.Today)
                 : await subCases.TallyAsync(visible.Stored, unitPath, context.Today, cancel, opens);
         var isMainPage = opens is null && units.Count > 0 && !isFiltered && cursor is null;
-        var path = context.Organisations.ReachAt(shownUnit, context.Today);
+        var path = context.Organisations.PathPrefixAt(shownUnit, context.Today);
         var view = BuildBoard(visible, opens, total, units, shownUnit, cursor, context) with
         {
             Choices = choices,
@@ -321,14 +321,14 @@ public sealed class CampaignQueries(
                     && filter?.Matches(pair.Key, context.Organisations, context.Today) != false
                 )
                 .ToDictionary();
-            foreach (var (unit, tally) in TallySums.Below(top, all, context.Organisations, context.Today))
+            foreach (var (unit, tally) in TallySums.SumByChildUnit(top, all, context.Organisations, context.Today))
                 otherProcedures.GetValueOrDefault(unit.Value)?.Add(new(opens.Procedure, tally.Done, tally.Scope));
         }
         return [.. units.Select(unit => unit with { Beside = otherProcedures[unit.Unit.Id] })];
     }
 
     /// <summary>Counts only the sub-cases of a unit that have this milestone, as far as the viewer may see them.</summary>
-    private async Task<Dictionary<OrganisationId, Tally>> OfMilestoneAsync(
+    private async Task<Dictionary<OrganisationId, Tally>> TalliesForMilestoneAsync(
         VisibleCampaign visible,
         int milestone,
         OrganisationId shownUnit,
@@ -337,7 +337,7 @@ public sealed class CampaignQueries(
         CancellationToken cancel
     )
     {
-        var path = context.Organisations.ReachAt(shownUnit, context.Today);
+        var path = context.Organisations.PathPrefixAt(shownUnit, context.Today);
         var found = new Dictionary<OrganisationId, Tally>();
         var parts = visible.HasRestrictedAccess ? [path] : VisibleParts(context.Viewer, path);
         foreach (var part in parts)
@@ -364,15 +364,15 @@ public sealed class CampaignQueries(
         if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return null;
         var context = views.Context(viewer, language);
-        var shownUnit = unit is { } requested ? new OrganisationId(requested) : TopFor(viewer, visible, context);
+        var shownUnit = unit is { } requested ? new OrganisationId(requested) : TopUnitFor(viewer, visible, context);
         if (context.Organisations.Find(shownUnit) is null)
             return null;
-        var path = context.Organisations.ReachAt(shownUnit, context.Today);
+        var path = context.Organisations.PathPrefixAt(shownUnit, context.Today);
         // A viewer who sees only a part of the unit gets that part.
         if (VisibleParts(viewer, path).FirstOrDefault() is not { } within)
             return null;
         UnitChoices.Check(filter.Units, visible.Definition);
-        var ofOneUnit =
+        var isSingleUnit =
             OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shownUnit, context.Today))
             || !context.Organisations.ChildrenAt(shownUnit, context.Today).Any();
         var (items, next) = await subCases.ReadAsync(
@@ -383,12 +383,12 @@ public sealed class CampaignQueries(
             {
                 Opens = BoardProcedures.ShownIndex(visible.Definition, filter.Units),
             },
-            byDue: ofOneUnit,
+            byDue: isSingleUnit,
             visible.HasRestrictedAccess,
             context.Today,
             cancel
         );
-        var work = await subCases.WorkAsync(
+        var work = await subCases.FirstOpenTasksAsync(
             [.. items.Select(item => item.Row.CaseId).OfType<CaseId>()],
             viewer.HidesRestricted ? default : viewer.Person,
             cancel
@@ -396,7 +396,7 @@ public sealed class CampaignQueries(
         var workflows = visible
             .Definition.Opens.Select(opens => referenceData.Current.Definitions.Latest(opens.Procedure))
             .ToArray();
-        var tableValues = ofOneUnit
+        var tableValues = isSingleUnit
             ? await tables.ReadAsync(visible.Definition, [.. items.Select(item => item.Row)], within, context, cancel)
             : null;
         return new(
@@ -428,7 +428,7 @@ public sealed class CampaignQueries(
         var results = CampaignWords
             .Results(definition, total, referenceData.Current.Definitions, context)
             .Where(result =>
-                BoardProcedures.Has(
+                BoardProcedures.IsOnBoard(
                     definition,
                     opens,
                     definition.Results.FirstOrDefault(defined => defined.Id == result.Id)?.Of
@@ -440,7 +440,7 @@ public sealed class CampaignQueries(
         [
             .. definition
                 .Milestones.Index()
-                .Where(indexed => BoardProcedures.Has(definition, opens, indexed.Item.Of))
+                .Where(indexed => BoardProcedures.IsOnBoard(definition, opens, indexed.Item.Of))
                 .Select(indexed => indexed.Index),
         ];
         CountsView Counts(Tally tally) => CountsOf(tally, definition, milestones, results, context.Language);
@@ -450,7 +450,7 @@ public sealed class CampaignQueries(
             stored.Step,
             context.Say(NameOf(stored)),
             stored.State,
-            CampaignWords.State(stored.State, context),
+            CampaignWords.DescribeState(stored.State, context),
             stored.Total - total.Planned,
             stored.Total,
             context.Now.InVietnam,
@@ -460,11 +460,11 @@ public sealed class CampaignQueries(
             CampaignReminders.MayRemindBelow(visible, shownUnit, context),
             visible.SeesCase,
             CampaignWords.Headline(definition, total, context),
-            CampaignWords.Scope(total, context),
+            CampaignWords.DescribeScopeChanges(total, context),
             Counts(total),
             [.. milestones.Select(at => columns[at])],
             results,
-            CampaignWords.Reasons(definition, total, context),
+            CampaignWords.ExclusionReasonsOf(definition, total, context),
             [.. page.Select(unit => new CampaignUnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))],
             next
         )
@@ -478,7 +478,7 @@ public sealed class CampaignQueries(
                     IsOfPeople = column.People is not null,
                 }),
             ],
-            Undone = CampaignWords.Undone(definition, total, referenceData.Current.Definitions, context),
+            Undone = CampaignWords.UndoneReasons(definition, total, referenceData.Current.Definitions, context),
             Table =
             [
                 .. (definition.Table?.Columns ?? []).Select(column => new ColumnView(
@@ -548,9 +548,9 @@ public sealed class CampaignQueries(
                         && TreePosition.Compute(unit.Unit, context.Organisations, context.Today).IsAfter(last)
                 ),
             ];
-        var page = ordered.Take(UnitsOnPage).ToArray();
+        var page = ordered.Take(UnitsPerPage).ToArray();
         var next =
-            ordered.Length > UnitsOnPage
+            ordered.Length > UnitsPerPage
                 ? Cursor.Write(
                     page[^1].Tally.Late,
                     TreePosition.Write(TreePosition.Compute(page[^1].Unit, context.Organisations, context.Today))
@@ -571,8 +571,8 @@ public sealed class CampaignQueries(
         var stored = visible.Stored;
         if (SeesWhole(visible, context.Viewer))
             return WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel));
-        var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
-        return await LimitToViewerAsync(WithQuotas(own), visible.HasRestrictedAccess, context, path =>
+        var viewerTallies = await campaigns.TalliesAtAsync(stored, ViewerOrganisations(context), context.Today, opens, cancel);
+        return await LimitToViewerAsync(WithQuotas(viewerTallies), visible.HasRestrictedAccess, context, path =>
             subCases.TallyAsync(stored, path, context.Today, cancel, opens)
         );
 
@@ -587,18 +587,18 @@ public sealed class CampaignQueries(
     }
 
     /// <param name="all">by grassroots organisation</param>
-    /// <param name="part">counts a unit below a grassroots organisation</param>
+    /// <param name="countPart">counts a unit below a grassroots organisation</param>
     private static async Task<Dictionary<OrganisationId, Tally>> LimitToViewerAsync(
         Dictionary<OrganisationId, Tally> all,
         bool hasRestrictedAccess,
         ViewContext context,
-        Func<string, Task<Tally>> part
+        Func<string, Task<Tally>> countPart
     )
     {
         var viewer = context.Viewer;
         if (hasRestrictedAccess || viewer.Paths.Contains(OrganisationDirectory.Everywhere))
             return all;
-        var own = all.Where(pair =>
+        var viewerTallies = all.Where(pair =>
                 context.Organisations.Find(pair.Key) is not null
                 && viewer.Sees(context.Organisations.PathAt(pair.Key, context.Today))
             )
@@ -606,35 +606,35 @@ public sealed class CampaignQueries(
         // A viewer who sees only a part of a grassroots organisation gets the counts of that part.
         foreach (
             var path in viewer.Paths.Where(path =>
-                !own.Keys.Any(key =>
+                !viewerTallies.Keys.Any(key =>
                     path.StartsWith(context.Organisations.PathAt(key, context.Today), StringComparison.Ordinal)
                 )
             )
         )
             if (
                 UnitOf(path) is { } unit
-                && own.Keys.All(key => !context.Organisations.IsWithin(key, unit, context.Today))
-                && await part(path) is { Scope: > 0 } tally
+                && viewerTallies.Keys.All(key => !context.Organisations.IsWithin(key, unit, context.Today))
+                && await countPart(path) is { Scope: > 0 } tally
             )
-                own[unit] = tally;
-        return own;
+                viewerTallies[unit] = tally;
+        return viewerTallies;
     }
 
     /// <summary>Returns the unit's path if the viewer sees it all, otherwise the viewer's paths within it.</summary>
     internal static IEnumerable<string> VisibleParts(Viewer viewer, string path) =>
-        viewer.Sees(path) ? [path] : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal));
+        viewer.Sees(path) ? [path] : viewer.Paths.Where(viewerPath => viewerPath.StartsWith(path, StringComparison.Ordinal));
 
     private static bool SeesWhole(VisibleCampaign visible, Viewer viewer) =>
         visible.HasRestrictedAccess || viewer.Sees(OrganisationDirectory.Everywhere);
 
     /// <summary>Includes dissolved organisations, because their work is still counted.</summary>
-    private static IEnumerable<OrganisationId> OwnOrganisations(ViewContext context) =>
+    private static IEnumerable<OrganisationId> ViewerOrganisations(ViewContext context) =>
         context.Viewer.Posts.SelectMany(post =>
             EverWithin.Get(context.Organisations, context.Today, post.Organisation)
         );
 
     /// <summary>Returns the launching organisation if the viewer sees it, otherwise the viewer's own organisation.</summary>
-    private static OrganisationId TopFor(Viewer viewer, VisibleCampaign visible, ViewContext context)
+    private static OrganisationId TopUnitFor(Viewer viewer, VisibleCampaign visible, ViewContext context)
     {
         var top = ScopeFinder.TopOf(
             visible.Definition,

@@ -89,7 +89,7 @@ public sealed class CampaignReminders(
         foreach (var letter in await LettersAsync(visible, viewer, units, today, cancel))
             if (
                 !await mailer.WasRecentlySentAsync(visible.Stored, letter, today, cancel)
-                && await mailer.QueueAsync(visible.Stored, letter, today, note, ahead: false, cancel)
+                && await mailer.QueueAsync(visible.Stored, letter, today, note, isBeforeDue: false, cancel)
             )
                 sent++;
         return sent;
@@ -108,10 +108,10 @@ public sealed class CampaignReminders(
         var notYetToday = running.Where(campaign =>
             lastRemindedOn.GetValueOrDefault((campaign.Id, campaign.Step)) != now.Day
         );
-        var reminding = new Batches<StoredCampaign>(WorkKind.CampaignEmails, CampaignLauncher.KeyOf, batch =>
+        var reminderWork = new Batches<StoredCampaign>(WorkKind.CampaignEmails, CampaignLauncher.KeyOf, batch =>
             RemindAsync(batch[0])
         );
-        await quarantine.RunAsync(reminding, notYetToday, cancel);
+        await quarantine.RunAsync(reminderWork, notYetToday, cancel);
         return queued;
 
         async Task RemindAsync(StoredCampaign campaign)
@@ -155,8 +155,8 @@ public sealed class CampaignReminders(
         }
         foreach (var letter in batch.Letters)
         {
-            var ahead = letter.Lines.All(line => line.Due >= today);
-            if (await mailer.QueueAsync(campaign, letter, today, note: null, ahead, cancel))
+            var isBeforeDue = letter.Lines.All(line => line.Due >= today);
+            if (await mailer.QueueAsync(campaign, letter, today, note: null, isBeforeDue, cancel))
                 queued++;
         }
         return queued;
@@ -232,5 +232,5 @@ public sealed class CampaignReminders(
     }
 
     private static string Describe(CampaignLetter.MilestoneLine line, ViewContext context) =>
-        $"{context.Number(line.Count)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
+        $"{context.Number(line.Count)} {context.Say(line.Words(isBeforeDue: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
 }

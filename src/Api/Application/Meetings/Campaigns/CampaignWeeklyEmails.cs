@@ -48,7 +48,7 @@ public sealed class CampaignWeeklyEmails(
         ImmutableArray<CampaignWeekUnit> units =
         [
             .. TallySums
-                .Below(
+                .SumByChildUnit(
                     ScopeFinder.TopOf(definition, campaign.Organisation, current.Directory, today),
                     tallies,
                     current.Directory,

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// <summary>The texts of boards and their lists.</summary>
 internal static class CampaignWords
 {
-    public static string State(string state, ViewContext context) =>
+    public static string DescribeState(string state, ViewContext context) =>
         state switch
         {
             CampaignStates.Preparing => context.Say("Đang lập danh sách", "Preparing the list"),
@@ -63,7 +63,7 @@ internal static class CampaignWords
         );
     }
 
-    public static string? Scope(Tally total, ViewContext context)
+    public static string? DescribeScopeChanges(Tally total, ViewContext context)
     {
         if (total.Added == 0 && total.Removed == 0)
             return null;
@@ -122,7 +122,7 @@ internal static class CampaignWords
     }
 
     /// <summary>Lists why sub-cases are no longer done, by the step that caused it.</summary>
-    public static IReadOnlyList<ReasonView> Undone(
+    public static IReadOnlyList<ReasonView> UndoneReasons(
         Campaign campaign,
         Tally total,
         DefinitionCatalogue definitions,
@@ -195,7 +195,7 @@ internal static class CampaignWords
     /// <summary>
     /// Lists why rows have no case, the most frequent reason first. Reasons that differ from row to row are shown only in the list.
     /// </summary>
-    public static IReadOnlyList<ReasonView> Reasons(Campaign campaign, Tally total, ViewContext context)
+    public static IReadOnlyList<ReasonView> ExclusionReasonsOf(Campaign campaign, Tally total, ViewContext context)
     {
         var known = campaign
             .Excluded.Where(exclusion => total.Reasons.GetValueOrDefault(exclusion.Id) > 0)

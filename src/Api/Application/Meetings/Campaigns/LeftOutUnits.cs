@@ -25,10 +25,10 @@ internal sealed class LeftOutUnits(
     ViewContext context
 )
 {
-    private const string OfOrganisation = "organisation.";
+    private const string OrganisationPrefix = "organisation.";
 
     /// <param name="takesPart">whether the unit uses the procedure</param>
-    public IReadOnlyList<LeftOutView> Below(OrganisationId launcher, Func<OrganisationId, Opens, bool> takesPart)
+    public IReadOnlyList<LeftOutView> ListBelow(OrganisationId launcher, Func<OrganisationId, Opens, bool> takesPart)
     {
         var tree = current.Directory;
         var leftOut =
@@ -60,11 +60,11 @@ internal sealed class LeftOutUnits(
         if (paths.Contains("type"))
             return null;
         if (!takesPart)
-            return Because(context.Say("Chưa dùng quy trình này", "Does not use this procedure yet"));
+            return WithReason(context.Say("Chưa dùng quy trình này", "Does not use this procedure yet"));
         if (paths is [var path, ..])
             return OutsideScope(path, values);
         var exclusion = campaign.Excluded.FirstOrDefault(exclusion => exclusion.When.Holds(values));
-        return exclusion is null ? null : Because(context.SayWithRuleValues(exclusion.Label));
+        return exclusion is null ? null : WithReason(context.SayWithRuleValues(exclusion.Label));
     }
 
     private LeftOutView OutsideScope(string? path, GivenValues values)
@@ -74,20 +74,20 @@ internal sealed class LeftOutUnits(
             .SelectMany(kind => kind.Values)
             .Where(value => value.Id == path);
         if (recorded.Select(value => value.Name).FirstOrDefault() is not { } name)
-            return Because(context.Say("Ngoài phạm vi của kế hoạch", "Outside the scope of the plan"));
-        return values.GetValue(OfOrganisation + path).IsEmpty
-            ? Because(context.Say($"Sổ chưa ghi “{name.Vi}”", $"“{name.En}” is not on record")) with
+            return WithReason(context.Say("Ngoài phạm vi của kế hoạch", "Outside the scope of the plan"));
+        return values.GetValue(OrganisationPrefix + path).IsEmpty
+            ? WithReason(context.Say($"Sổ chưa ghi “{name.Vi}”", $"“{name.En}” is not on record")) with
             {
                 LacksValue = path is "meetingDay" or "termUntil",
             }
-            : Because(context.Say($"“{name.Vi}” ngoài phạm vi của kế hoạch", $"“{name.En}” is outside the plan"));
+            : WithReason(context.Say($"“{name.Vi}” ngoài phạm vi của kế hoạch", $"“{name.En}” is outside the plan"));
     }
 
     private static string? OrganisationPathOf(Condition condition) =>
         condition
             .References.Select(reference => reference.Name)
-            .FirstOrDefault(name => name.StartsWith(OfOrganisation, StringComparison.Ordinal))
-            ?[OfOrganisation.Length..];
+            .FirstOrDefault(name => name.StartsWith(OrganisationPrefix, StringComparison.Ordinal))
+            ?[OrganisationPrefix.Length..];
 
-    private static LeftOutView Because(string reason) => new(reason, []);
+    private static LeftOutView WithReason(string reason) => new(reason, []);
 }

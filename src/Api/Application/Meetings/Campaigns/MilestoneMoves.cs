@@ -72,7 +72,7 @@ public sealed class MilestoneMoves(
                 letter,
                 today,
                 $"Hạn dời từ {move.From.Print()} đến {move.To.Print()}. Lý do: {move.Reason}",
-                ahead: true,
+                isBeforeDue: true,
                 cancel,
                 $"/moved-{number}"
             );

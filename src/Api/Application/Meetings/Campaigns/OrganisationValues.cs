@@ -35,7 +35,7 @@ internal sealed class OrganisationValues(
             "termName" when facts.RecordedValue(organisation.Id, name) is { IsEmpty: true } => Value.Of(
                 organisation.Term?.Name
             ),
-            "officials" or "members" => Value.Of(facts.CountOf(organisation.Id, officials: name == "officials")),
+            "officials" or "members" => Value.Of(facts.CountOf(organisation.Id, fullMembersOnly: name == "officials")),
             "hasCommittee" => Value.Of(
                 !referenceData.Directory.Body(organisation.Id, Bodies.FullCommittee, today).IsEmpty
             ),

@@ -72,7 +72,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
                 else if (TakesPart(subject.Organisation, opens, organisation, referenceData))
                     yield return subject;
             }
-            foreach (var subject in existing.Values.Select(found => OutsideScope(found, search)).OfType<ScopeSubject>())
+            foreach (var subject in existing.Values.Select(found => SubjectOutsideScope(found, search)).OfType<ScopeSubject>())
                 yield return subject;
         }
     }
@@ -81,7 +81,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
     /// Returns the subject of a case that counts although the register no longer puts it in the scope: a member who has
     /// left, or an organisation whose finished case has changed its record. Null for any other.
     /// </summary>
-    private static ScopeSubject? OutsideScope(AdoptableCase found, ScopeSearch search)
+    private static ScopeSubject? SubjectOutsideScope(AdoptableCase found, ScopeSearch search)
     {
         var isMember = search.Campaign.Opens[search.Index].For is MembersIn;
         if (!isMember && !(found.IsClosed && PeriodOf(search) is null))
@@ -115,7 +115,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
         if (!campaign.Adopts || opens.For is RowsAt)
             return latest;
         var period = PeriodOf(search);
-        var path = referenceData.Directory.ReachAt(top, clock.Today);
+        var path = referenceData.Directory.PathPrefixAt(top, clock.Today);
         var since = launch.On.AddMonths(-MonthsOfFinishedCases);
         foreach (
             var found in await adoptions.FindAsync(new(index, opens.Procedure, path, period, since), stored, cancel)
@@ -141,7 +141,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
     private static string? PeriodOf(ScopeSearch search)
     {
         var procedure = search.ReferenceData.Definitions.Latest(search.Campaign.Opens[search.Index].Procedure);
-        return (search.Launch.Period ?? procedure?.Start.Every?.InCalendar(search.Launch.On))?.Id;
+        return (search.Launch.Period ?? procedure?.Start.Every?.CalendarPeriodOn(search.Launch.On))?.Id;
     }
 
     private static ScopeSearch SearchOf(
@@ -170,7 +170,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
         if (!campaign.Opens.Any(opens => opens.For is OrganisationsIn))
             return [];
         var facts = await scopes.OrganisationsAsync(launch.On, default);
-        return new LeftOutUnits(campaign, launch, facts, referenceData, context).Below(launcher, (unit, opens) =>
+        return new LeftOutUnits(campaign, launch, facts, referenceData, context).ListBelow(launcher, (unit, opens) =>
             TakesPart(unit, opens, launcher, referenceData)
         );
     }
@@ -215,7 +215,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
     )
     {
         var (index, top, campaign, launch, referenceData) = search;
-        var path = referenceData.Directory.ReachAt(top, launch.On);
+        var path = referenceData.Directory.PathPrefixAt(top, launch.On);
         var needsOnlyColumns = condition
             .References.Concat(campaign.Excluded.SelectMany(exclusion => exclusion.When.References))
             .All(NeedsOnlyColumns);

@@ -18,7 +18,7 @@ public sealed class ScopeProposals(
     CaseClock clock
 )
 {
-    private const int MaxRows = SubCaseStore.MaxGone;
+    private const int MaxRows = SubCaseStore.MaxDissolvedOrEnded;
 
     /// <summary>Returns the rows for the adjusting form; null if nothing has changed. Call it only for a user who may adjust the scope.</summary>
     public async Task<JsonElement?> ProposeAsync(CaseId @case, string step, CancellationToken cancel = default)

@@ -35,7 +35,7 @@ internal static class TallySums
             Count = counts.SetItems(total.Results),
             Areas =
             [
-                .. Below(top, tallies, directory, today)
+                .. SumByChildUnit(top, tallies, directory, today)
                     .Select(area => new AreaCounts(directory.NameOf(area.Unit), area.Tally.Scope, area.Tally.Done)),
             ],
         };
@@ -50,7 +50,7 @@ internal static class TallySums
     }
 
     /// <summary>Sums the tallies for each unit directly below the top, in tree order. Ignores tallies outside it.</summary>
-    public static IReadOnlyList<(OrganisationId Unit, Tally Tally)> Below(
+    public static IReadOnlyList<(OrganisationId Unit, Tally Tally)> SumByChildUnit(
         OrganisationId top,
         IReadOnlyDictionary<OrganisationId, Tally> tallies,
         OrganisationDirectory directory,

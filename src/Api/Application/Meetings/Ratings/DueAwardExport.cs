@@ -20,7 +20,7 @@ internal sealed class DueAwardExport(RatingLists lists, ViewContexts views) : IL
     {
         var query = RatingTableExport.QueryOf(viewer, filter) with { Object = RatingQuery.Member, Only = null };
         var context = views.Context(viewer, language);
-        if (await lists.DueAsync(viewer, query, null, language, cancel) is null)
+        if (await lists.ListDueAwardsAsync(viewer, query, null, language, cancel) is null)
             return null;
         return new(
             ListWords.OwnerName(context, query.Unit),
@@ -31,7 +31,7 @@ internal sealed class DueAwardExport(RatingLists lists, ViewContexts views) : IL
                 new(context.Say("Kết quả", "Result"), 40),
             ],
             Paged
-                .AllAsync(cursor => lists.DueAsync(viewer, query, cursor, language, cancel), cancel)
+                .AllAsync(cursor => lists.ListDueAwardsAsync(viewer, query, cursor, language, cancel), cancel)
                 .Select<DueAwardView, SheetValue[]>(award => [award.Name, award.Above, award.Years, award.Words])
         )
         {

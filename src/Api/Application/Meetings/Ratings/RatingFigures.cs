@@ -71,7 +71,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         (ByArea, new("Khu vực", "Area")),
     ];
 
-    public static string RowsBy(string? by) => QueryValues.OneOf("by", by, Rows.Select(row => row.Id)) ?? ByUnit;
+    public static string ParseRowGrouping(string? by) => QueryValues.OneOf("by", by, Rows.Select(row => row.Id)) ?? ByUnit;
 
     /// <returns>null where the viewer sees nothing of that unit</returns>
     public async Task<RatingFiguresView?> CountAsync(
@@ -86,7 +86,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         if (TopOf(viewer, query, context) is not { } top)
             return null;
         var counts = await VisibleCountsAsync(query, query.Year, top, context, cancel);
-        var before = await VisibleCountsAsync(query, query.Year - 1, top, context, cancel);
+        var previousYearCounts = await VisibleCountsAsync(query, query.Year - 1, top, context, cancel);
         var grades = GradesOf(query.Year, counts, context);
         OrganisationId UnitOf(OrganisationId place) =>
             context
@@ -96,11 +96,11 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
                 .LastOrDefault(top);
         string? KeyOf(OrganisationId place) =>
             by == ByUnit ? UnitOf(place).ToString() : AttributeOf(by, place, context);
-        var rows = RatingTable.Build(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), KeyOf);
+        var rows = RatingTable.Build(counts.Select(entry => entry.Count), previousYearCounts.Select(entry => entry.Count), KeyOf);
         var total = RatingTable
-            .Build(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), _ => "")
+            .Build(counts.Select(entry => entry.Count), previousYearCounts.Select(entry => entry.Count), _ => "")
             .FirstOrDefault()
-            ?? RatingRow.Nobody;
+            ?? RatingRow.Empty;
         return new(
             query.Year,
             query.Object,
@@ -123,12 +123,12 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         )
         {
             Groups = await RatingGroups.ListAsync(store, query, top, context, cancel),
-            NotInUse = !context.InUse.Within(Topic.Ratings, top, context.Today),
+            NotInUse = !context.InUse.IsInUseWithin(Topic.Ratings, top, context.Today),
         };
     }
 
     /// <summary>Counts the ratings that are under review.</summary>
-    public async Task<int> UnderReviewAsync(Viewer viewer, RatingQuery query, CancellationToken cancel)
+    public async Task<int> CountUnderReviewAsync(Viewer viewer, RatingQuery query, CancellationToken cancel)
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (TopOf(viewer, query, context) is not { } top)
@@ -166,7 +166,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         if (query.Unit is { } unit)
             return
                 context.Organisations.Find(new(unit)) is not null
-                && viewer.Paths.Any(path => IsSameBranch(context.Organisations.ReachAt(new(unit), context.Today), path))
+                && viewer.Paths.Any(path => IsSameBranch(context.Organisations.PathPrefixAt(new(unit), context.Today), path))
                 ? new OrganisationId(unit)
                 : null;
         return viewer
@@ -216,8 +216,8 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
     )
     {
         var gradeIds = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
-        var rated = RatingRow.Rated(row.Grades, gradeIds);
-        var before = RatingRow.Rated(row.Before, gradeIds);
+        var rated = RatingRow.CountWithGrades(row.Grades, gradeIds);
+        var before = RatingRow.CountWithGrades(row.Before, gradeIds);
         var isPartial = IsPartial(rated, before, context.Rules.GetValue(ComparablePercent, context.Today).Count);
         return new(row.Key, name, hasUnits, rated, before, [.. grades.Select(CountOf)], row.UnderReview)
         {

@@ -14,9 +14,9 @@ public sealed record GroupPlacesView(int Count, int Places, int Base, int Raised
 /// <summary>Counts the groups of a committee from the register's current ratings, including changes made after its list was decided.</summary>
 internal static class RatingGroups
 {
-    private const string Quota = "rating.quota",
-        Groups = "rating.groups",
-        Grades = "rating.grades";
+    private const string QuotaRuleId = "rating.quota",
+        GroupsRuleId = "rating.groups",
+        GradesRuleId = "rating.grades";
 
     /// <returns>an empty list for a unit that does not decide a rating list itself</returns>
     public static async Task<IReadOnlyList<GroupPlacesView>> ListAsync(
@@ -38,8 +38,8 @@ internal static class RatingGroups
             where T : RuleContent =>
             context.Rules.TryAt(id, new DateOnly(query.Year, 12, 31), out var rule) ? rule.Content as T : null;
         if (
-            RuleOf<CapRule>(Quota) is not { } cap
-            || RuleOf<GradesRule>(Grades)?.Grades is not [var best, var secondBest, ..] grades
+            RuleOf<CapRule>(QuotaRuleId) is not { } cap
+            || RuleOf<GradesRule>(GradesRuleId)?.Grades is not [var best, var secondBest, ..] grades
         )
             return [];
 
@@ -60,7 +60,7 @@ internal static class RatingGroups
                     cap,
                     [.. grades.Select(grade => grade.Id)],
                     best.Id,
-                    RuleOf<ListRule>(Groups)?.Items ?? [],
+                    RuleOf<ListRule>(GroupsRuleId)?.Items ?? [],
                     rows,
                     0
                 )
@@ -69,7 +69,7 @@ internal static class RatingGroups
                     group.Allowed,
                     group.Base,
                     group.Over.Length,
-                    context.Say(group.Words(best.Short, secondBest.Short))
+                    context.Say(group.Describe(best.Short, secondBest.Short))
                         + (
                             group.Over.Length == 0
                                 ? ""

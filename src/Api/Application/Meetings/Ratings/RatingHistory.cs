@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Meetings.Ratings;
 [Singleton]
 public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewContexts views)
 {
-    private const string ByPost = "leader";
+    private const string LeaderRating = "leader";
 
     /// <summary>Adds the ratings to a person's page. Whoever may see the page may read the ratings.</summary>
     public async Task<MemberPageView> AddToAsync(
@@ -45,7 +45,7 @@ public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewCont
             years.Add(
                 new(
                     rows.Key.Year,
-                    rows.Key.Object == ByPost,
+                    rows.Key.Object == LeaderRating,
                     ResultOf(all[^1], context),
                     all[^1].State == RegisterRecord.UnderReview,
                     sentences

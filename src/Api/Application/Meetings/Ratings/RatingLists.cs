@@ -66,7 +66,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
     /// <summary>
     /// Lists the members who are rated excellent in the year and may be due. If the register lacks a year, the row names that year.
     /// </summary>
-    public async Task<Page<DueAwardView>?> DueAsync(
+    public async Task<Page<DueAwardView>?> ListDueAwardsAsync(
         Viewer viewer,
         RatingQuery query,
         string? cursor,
@@ -75,10 +75,10 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
     )
     {
         var context = views.Context(viewer, language);
-        if (await PlacesAsync(query, YearsRunning.Best, false, context, cancel) is not { } places)
+        if (await PlacesAsync(query, YearsRunning.BestGrade, false, context, cancel) is not { } places)
             return null;
         var needed = context.Rules.GetValue(ConsecutiveYearsRule, new DateOnly(query.Year, 12, 31)).Count;
-        var scanned = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MaxScanned + 1, cancel);
+        var scanned = await ReadAsync(places.Places, query, YearsRunning.BestGrade, false, cursor, MaxScanned + 1, cancel);
         var years = await store.YearsAsync(
             scanned.Take(MaxScanned).Select(rating => rating.Rating.Person).OfType<PersonId>(),
             cancel
@@ -98,7 +98,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
                     context.Organisation(rating.Place),
                     context.OrganisationWithParents(rating.Place),
                     streak.Standing.ToString().ToLowerInvariant(),
-                    WordsOf(streak, context),
+                    DescribeStreak(streak, context),
                     streak.Years,
                     streak.Missing
                 )
@@ -109,7 +109,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         return new(due, scanned.Count > MaxScanned ? CursorOf(scanned[MaxScanned - 1]) : null);
     }
 
-    private static string WordsOf(YearsRunning streak, ViewContext context) =>
+    private static string DescribeStreak(YearsRunning streak, ViewContext context) =>
         streak.Standing switch
         {
             AwardStanding.Incomplete => context.Say(
@@ -196,31 +196,31 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
             if (placeCount == 0)
             {
                 var place = places[index++].Path;
-                var ofPlace = await store.ListAsync(
+                var placeRatings = await store.ListAsync(
                     query.Year,
                     place,
                     query.Object,
                     grade,
                     underReview,
-                    After(place),
+                    LastIdRead(place),
                     remaining,
                     cancel
                 );
-                found.AddRange(ofPlace.Select(rating => (place, rating)));
+                found.AddRange(placeRatings.Select(rating => (place, rating)));
                 continue;
             }
             string[] paths = [.. places.Skip(index).Take(placeCount).Select(place => place.Path)];
             var ratings = await store.ListAsync(query.Year, paths, query.Object, grade, underReview, cancel);
             found.AddRange(
                 paths.SelectMany(place =>
-                    ratings[place].Where(rating => rating.Id > After(place)).Select(rating => (place, rating))
+                    ratings[place].Where(rating => rating.Id > LastIdRead(place)).Select(rating => (place, rating))
                 )
             );
             index += placeCount;
         }
         return found.Count > count ? found[..count] : found;
 
-        long After(string place) => from is { } position && position.Path == place ? position.Id : 0;
+        long LastIdRead(string place) => from is { } position && position.Path == place ? position.Id : 0;
     }
 
     private static string CursorOf((string Path, StoredRating Rating) last) => Cursor.Write(last.Path, last.Rating.Id);

@@ -20,7 +20,7 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
     )
     {
         var query = QueryOf(viewer, filter);
-        var by = RatingFigures.RowsBy(filter["by"]);
+        var by = RatingFigures.ParseRowGrouping(filter["by"]);
         if (await figures.CountAsync(viewer, query, by, language, cancel) is not { } table)
             return null;
         string Share(string name) => $"{name} (%)";

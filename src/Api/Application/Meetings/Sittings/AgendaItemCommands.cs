@@ -57,7 +57,7 @@ public sealed class AgendaItemCommands(
         {
             var call = open.TryGetValue(item.Key(), out var vote)
                 ? CallOf(item, vote, sitting.LinkOf(index))
-                : await KeepAsync(item, states.GetValueOrDefault(item.Case), sitting, form, typist);
+                : await PlanFinishedItemAsync(item, states.GetValueOrDefault(item.Case), sitting, form, typist);
             if (call.IsRefused)
                 return call.Refusal;
             calls.Add(call.Value);
@@ -66,11 +66,11 @@ public sealed class AgendaItemCommands(
 
         AgendaItemCommand CallOf(AgendaItem item, UncountedVote vote, SittingLink link)
         {
-            if (ItemRows.WayOf(item.Entry) == ItemTreatments.NotCalled)
+            if (ItemRows.TreatmentOf(item.Entry) == ItemTreatments.NotCalled)
                 return new(item with { Result = ItemResult.NotCalled });
             var request = new CompleteRequest(null, ItemRows.OnDay(item.Entry, day), null, null, null, null)
             {
-                Passages = TypedTexts.OfMeeting(passages),
+                Passages = TypedTexts.MeetingTextsIn(passages),
             };
             return new(
                 // the register may have corrected the case's name since the agenda was made
@@ -88,7 +88,7 @@ public sealed class AgendaItemCommands(
     }
 
     /// <summary>Returns the commands that update the restricted votes when a sitting is entered again.</summary>
-    internal async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
+    internal async Task<List<(CaseId Case, Command Command)>> CommandsForRestrictedVotesAsync(
         Sitting sitting,
         JsonElement form,
         Viewer viewer
@@ -104,15 +104,15 @@ public sealed class AgendaItemCommands(
         if (index < 0 || events[index] is not WorkItemCompleted { Body: { } seat } held)
             return [];
         var corrected = events.Skip(index).OfType<StepCorrected>().LastOrDefault(later => later.Step == held.Step);
-        var was = corrected?.Data ?? held.Data;
-        return await meetings.ToRestrictedVotesAsync(sitting, seat, was, form, ReasonOfNewEntry(sitting));
+        var previousForm = corrected?.Data ?? held.Data;
+        return await meetings.CommandsForRestrictedVotesAsync(sitting, seat, previousForm, form, ReasonOfNewEntry(sitting));
     }
 
     private static string ReasonOfNewEntry(Sitting sitting) =>
         $"Biên bản cuộc họp {sitting.Case.Number} đã được ghi lại.";
 
     /// <summary>A meeting that was reopened keeps the votes that it has written. Any other item that no longer waits is skipped.</summary>
-    private async Task<Result<AgendaItemCommand>> KeepAsync(
+    private async Task<Result<AgendaItemCommand>> PlanFinishedItemAsync(
         AgendaItem item,
         CaseState? voted,
         Sitting sitting,
@@ -123,23 +123,23 @@ public sealed class AgendaItemCommands(
         var reason = ReasonOfNewEntry(sitting);
         if (
             voted is null
-            || sitting.FollowUpIn(voted, before: null, form, CaseJson.Empty, reason, typist) is not { } follow
+            || sitting.FollowUpIn(voted, before: null, form, CaseJson.Empty, reason, typist) is not { } correction
         )
             return new AgendaItemCommand(item.IsVoted ? item : item with { Result = ItemResult.Gone });
-        var decision = await dryRun.TryAsync(voted, follow);
+        var decision = await dryRun.TryAsync(voted, correction);
         if (decision is Accepted { State.Visits: var visits })
-            return new AgendaItemCommand(item with { Result = ItemResult.From(visits[follow.Step]) })
+            return new AgendaItemCommand(item with { Result = ItemResult.From(visits[correction.Step]) })
             {
-                FollowUp = follow,
+                FollowUp = correction,
             };
         var refusal = ((Refused)decision).Refusal;
         if (FollowUpRefusals.MeansNoRecord(refusal))
             return new AgendaItemCommand(item);
-        return FollowUpRefusals.ToRefusal(voted, views.Definition(voted).Step(follow.Step).Label, refusal);
+        return FollowUpRefusals.ToRefusal(voted, views.Definition(voted).Step(correction.Step).Label, refusal);
     }
 
     /// <summary>Returns the results as they would be now. Nothing is stored.</summary>
-    internal async Task<ImmutableArray<AgendaItem>> TryAsync(AgendaItemCommand[] planned, ViewContext context)
+    internal async Task<ImmutableArray<AgendaItem>> DryRunAsync(AgendaItemCommand[] planned, ViewContext context)
     {
         var calls = WithRefusals(planned, await guards.CheckAsync(CommandsOf(planned), context));
         var decisions = new Queue<Decision>(await dryRun.TryManyAsync(CommandsOf(calls)));
@@ -180,7 +180,7 @@ public sealed class AgendaItemCommands(
                     Result = result is null ? null : result with { Warning = null },
                     WithoutObjection = command is null
                         ? item.WithoutObjection
-                        : ItemRows.WayOf(item.Entry) == ItemTreatments.Block,
+                        : ItemRows.TreatmentOf(item.Entry) == ItemTreatments.Block,
                 }
             );
         }

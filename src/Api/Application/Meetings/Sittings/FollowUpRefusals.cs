@@ -12,14 +12,14 @@ internal static class FollowUpRefusals
 
     /// <summary>Whether the step has no form to correct, for example because its case was discarded.</summary>
     public static bool MeansNoRecord(Refusal refusal) =>
-        refusal.Code == CorrectionRights.CannotCorrect
+        refusal.Code == CorrectionRights.CannotCorrectCode
         || refusal.Code == Refusal.CaseClosed.Code
         || refusal.Code == Refusal.NoSuchCase.Code;
 
     public static Refusal ToRefusal(CaseState other, Text step, Refusal refusal)
     {
         var name = $"{other.Number} ({other.Name})";
-        if (refusal.Code == CorrectStep.Decides && refusal.Errors.IsEmpty)
+        if (refusal.Code == CorrectStep.ChangesOutcomeCode && refusal.Errors.IsEmpty)
             return new(
                 Code,
                 $"Sửa như vậy làm đổi kết quả hoặc việc đã làm trong hồ sơ {name}. "

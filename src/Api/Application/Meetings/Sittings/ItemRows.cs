@@ -28,13 +28,13 @@ internal static class ItemRows
 
     /// <summary>Returns the tasks of the rows that were put to the meeting.</summary>
     public static WorkItemKey[] CalledIn(JsonElement form) =>
-        [.. List(form).Where(row => WayOf(row.Value) != ItemTreatments.NotCalled).Select(row => row.Key)];
+        [.. List(form).Where(row => TreatmentOf(row.Value) != ItemTreatments.NotCalled).Select(row => row.Key)];
 
     /// <summary>Adds the sitting's day to an item's entry. That day determines the rules for the item.</summary>
     public static JsonElement OnDay(JsonElement? entry, DateOnly day)
     {
         var form = JsonNode.Parse((entry ?? CaseJson.Empty).GetRawText())!.AsObject();
-        foreach (var field in SittingFields.OfAllItems)
+        foreach (var field in SittingFields.FilledForAllItems)
             form.Remove(field);
         form[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
         return JsonSerializer.SerializeToElement(form);
@@ -56,6 +56,6 @@ internal static class ItemRows
             : JsonSerializer.SerializeToElement(new Dictionary<string, object> { [SittingFields.Items] = rows });
     }
 
-    public static string WayOf(JsonElement? entry) =>
-        entry is { } row ? Value.TextAt(row, ItemTreatments.Field) ?? ItemTreatments.Own : ItemTreatments.NotCalled;
+    public static string TreatmentOf(JsonElement? entry) =>
+        entry is { } row ? Value.TextAt(row, ItemTreatments.Field) ?? ItemTreatments.Separate : ItemTreatments.NotCalled;
 }

@@ -33,7 +33,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         var scope = views.ReaderOf(committee).ForReads();
         var states = await cases.StatesAsync(scope, [.. await store.WaitingAsync(scope, committee)]);
         var votes = await WithSeatsAsync(
-            List(states.Values).Where(vote => !vote.IsRestricted && WaitingVote.IsAt(vote.Step))
+            List(states.Values).Where(vote => !vote.IsRestricted && WaitingVote.IsCommitteeVote(vote.Step))
         );
         return [.. votes.Where(vote => vote.Seat.Organisation == committee)];
     }
@@ -42,7 +42,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     internal async Task<IReadOnlyList<UncountedVote>> WaitingForAsync(Sitting sitting, Seat seat)
     {
         var found = sitting.Step.TakesVotes
-            ? await InOwnCasesAsync(seat.Organisation)
+            ? await WaitingInCasesOfAsync(seat.Organisation)
             : await WaitingAsync(seat.Organisation);
         return [.. found.Where(waiting => waiting.Seat == seat).Select(waiting => waiting.Vote)];
     }
@@ -64,13 +64,13 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     /// <summary>The restricted votes of a body that are the viewer's work and not yet at this sitting.</summary>
     internal async Task<IReadOnlyList<UncountedVote>> RestrictedAsync(Viewer viewer, Sitting sitting, Seat seat)
     {
-        var own = List(await RestrictedCasesAsync(viewer, seat, viewer.Today))
+        var assignedVotes = List(await RestrictedCasesAsync(viewer, seat, viewer.Today))
             .Where(vote => vote.IsRestricted && vote.Item.Sitting?.Case != sitting.Case.Id)
             .Where(vote => vote.Item.Assignees.Any(assignee => assignee.Person == viewer.Person));
-        return [.. (await WithSeatsAsync(own)).Where(found => found.Seat == seat).Select(found => found.Vote)];
+        return [.. (await WithSeatsAsync(assignedVotes)).Where(found => found.Seat == seat).Select(found => found.Vote)];
     }
 
-    private async Task<IEnumerable<(UncountedVote Vote, Seat Seat)>> InOwnCasesAsync(OrganisationId organisation)
+    private async Task<IEnumerable<(UncountedVote Vote, Seat Seat)>> WaitingInCasesOfAsync(OrganisationId organisation)
     {
         var ids = await store.WaitingInAsync(organisation);
         if (ids.Count == 0)

@@ -75,9 +75,9 @@ public sealed class SittingCommands(
         command = command with { Version = command.Version ?? work.Version };
         var plan = await PlanAsync(sitting, work, command, context);
 
-        var agenda = plan is { Calls: { } tried, Writes: false } ? await itemCommands.TryAsync(tried, context) : [];
+        var agenda = plan is { Calls: { } tried, Writes: false } ? await itemCommands.DryRunAsync(tried, context) : [];
         var toWrite = plan is { Calls: { } planned, Writes: true } ? planned : [];
-        var unseen = plan.Writes ? await itemCommands.ToRestrictedVotesAsync(sitting, plan.Form, context.Viewer) : [];
+        var restrictedUpdates = plan.Writes ? await itemCommands.CommandsForRestrictedVotesAsync(sitting, plan.Form, context.Viewer) : [];
         var result = await itemCommands.GuardAsync(toWrite, context, guarded =>
             runner.RunUnlessLastRefusedAsync(
                 runCommand => ChangeAgendaAsync(guarded, runCommand),
@@ -100,8 +100,8 @@ public sealed class SittingCommands(
             foreach (var call in guarded.Where(call => call.FollowUp is not null))
                 if (await runCommand(call.Item.Case, call.FollowUp!) is RunResult.Refused)
                     return Refusal.StaleVersion;
-            foreach (var (restricted, follow) in unseen)
-                await runCommand(restricted, follow);
+            foreach (var (restricted, update) in restrictedUpdates)
+                await runCommand(restricted, update);
             if (plan.Writes)
                 agenda = await AgendaItemCommands.WriteAsync(guarded, command.By, runCommand);
             return CaseCommands
@@ -116,7 +116,7 @@ public sealed class SittingCommands(
     }
 
     /// <summary>The items as completing would leave them, or why it would be refused. Nothing is written.</summary>
-    public async Task<(IReadOnlyList<SittingItemView> Items, Refusal? Refusal)> TryAsync(
+    public async Task<(IReadOnlyList<SittingItemView> Items, Refusal? Refusal)> DryRunAsync(
         Viewer viewer,
         WorkItemKey key,
         CompleteRequest request,
@@ -131,10 +131,10 @@ public sealed class SittingCommands(
         var context = views.Context(viewer, language);
         var by = Actors.For(viewer, sitting.Case, work, context);
         var plan = await PlanAsync(sitting, work, CompleteRequests.ToCommand(key, request, by), context);
-        var items = await itemCommands.TryAsync(plan.Calls ?? [], context);
+        var items = await itemCommands.DryRunAsync(plan.Calls ?? [], context);
         var results = items.Select(
             (item, index) =>
-                SittingItemView.From(item, context).With(item.Result, context) with
+                SittingItemView.From(item, context).WithResult(item.Result, context) with
                 {
                     Position = item.PlaceAt(index),
                 }
@@ -233,7 +233,7 @@ public sealed class SittingCommands(
         else if (rows.Keys.Except(items.Select(ItemRows.Key)).Any())
             return new(Refusal: NotWaiting);
         if (
-            rows.Values.Any(row => ItemRows.WayOf(row) == ItemTreatments.Block)
+            rows.Values.Any(row => ItemRows.TreatmentOf(row) == ItemTreatments.Block)
             && Value.GetValue(after.Form, SittingFields.NoObjection).YesNo != true
         )
             return new(Refusal: UnanimityNotConfirmed);

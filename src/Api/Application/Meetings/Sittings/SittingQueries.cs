@@ -44,7 +44,7 @@ public sealed class SittingQueries(
             [.. sitting.Items.Select(item => item.Case).Distinct()]
         );
         var typed = sitting.HasResults && open is not null ? await EnteredValuesAsync(sitting, open, context) : [];
-        var known = sitting.Step.TakesVotes
+        var restrictedCases = sitting.Step.TakesVotes
             ? []
             : await votes.RestrictedCasesAsync(viewer, seat, sitting.Day ?? context.Today);
 
@@ -53,7 +53,7 @@ public sealed class SittingQueries(
             context.Organisations.Bodies.LabelOf(seat.Body).In(context.Language),
             sitting.Day,
             Items: [.. sitting.Items.Select(ViewOf)],
-            Restricted: [.. known.SelectMany(state => PlacedIn(state, sitting, context)).OrderBy(item => item.Position)]
+            Restricted: [.. restrictedCases.SelectMany(state => PlacedIn(state, sitting, context)).OrderBy(item => item.Position)]
         )
         {
             IsRecorded = sitting.IsRecorded,
@@ -79,10 +79,10 @@ public sealed class SittingQueries(
                 Note = typed.GetValueOrDefault(item.Key()) ?? late,
             };
             if (item.IsVoted)
-                return view.With(item.Result, context);
+                return view.WithResult(item.Result, context);
             if (open?.ContainsKey(item.Key()) == false)
-                return view.With(ItemResult.Gone, context);
-            return sitting.HasResults ? view.With(item.Result, context) : view;
+                return view.WithResult(ItemResult.Gone, context);
+            return sitting.HasResults ? view.WithResult(item.Result, context) : view;
         }
     }
 
@@ -112,8 +112,8 @@ public sealed class SittingQueries(
         var tree = context.Organisations;
         if (sitting.Step.TakesVotes)
         {
-            var own = await votes.WaitingForAsync(sitting, sitting.SeatOn(context.Today, tree));
-            return [.. own.Select(vote => SittingItemView.From(vote.ToAgendaItem(), context))];
+            var waitingVotes = await votes.WaitingForAsync(sitting, sitting.SeatOn(context.Today, tree));
+            return [.. waitingVotes.Select(vote => SittingItemView.From(vote.ToAgendaItem(), context))];
         }
         var bodiesOf = tree.Bodies.All.ToLookup(body => sitting.SeatOn(context.Today, tree, body));
         var waiting = await votes.WaitingAsync(sitting.SeatOn(context.Today, tree).Organisation);
@@ -142,12 +142,12 @@ public sealed class SittingQueries(
         {
             if (
                 item.Entry is not { } entry
-                || ItemRows.WayOf(entry) != ItemTreatments.Own
+                || ItemRows.TreatmentOf(entry) != ItemTreatments.Separate
                 || !open.TryGetValue(item.Key(), out var vote)
             )
                 continue;
             var fields = vote.Step.Fields.RemoveAll(field =>
-                field.Private || SittingFields.OfAllItems.Contains(field.Id)
+                field.Private || SittingFields.FilledForAllItems.Contains(field.Id)
             );
             var unnamed = FormMembers.WithoutKnownName([(fields, entry)], context).ToArray();
             var withNames =

@@ -34,7 +34,7 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
     internal static SittingItemView From(AgendaItem item, ViewContext context) =>
         new(item.Key(), item.Number, context.Say(item.Matter), context.Names().InCaseName(item.Subject, item.Name));
 
-    internal SittingItemView With(ItemResult? result, ViewContext context) =>
+    internal SittingItemView WithResult(ItemResult? result, ViewContext context) =>
         this with
         {
             Fate = result?.Fate,

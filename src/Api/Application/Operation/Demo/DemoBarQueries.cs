@@ -28,7 +28,7 @@ public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, Dem
     public async Task<DemoBarView?> FindAsync(Viewer viewer, CaseId id, bool isFollowed, Language language)
     {
         var visibleState = (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id);
-        if (visibleState is not null && await VisibleAsync(viewer, visibleState, language) is { } visible)
+        if (visibleState is not null && await FindInVisibleWorkAsync(viewer, visibleState, language) is { } visible)
             return visible;
         if (!isFollowed || (await openCases.StatesAsync([id])).GetValueOrDefault(id) is not { } fullState)
             return null;
@@ -37,7 +37,7 @@ public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, Dem
         return visibleState is { Status: CaseStatus.Running } ? new(id, DemoWait.LaterDay) : null;
     }
 
-    private async Task<DemoBarView?> VisibleAsync(Viewer viewer, CaseState visibleState, Language language)
+    private async Task<DemoBarView?> FindInVisibleWorkAsync(Viewer viewer, CaseState visibleState, Language language)
     {
         if (visibleState.IsClosed)
             return new(visibleState.Id, DemoWait.Ended);

@@ -17,11 +17,11 @@ public sealed class DemoClock(
 )
 {
     /// <summary>The number of days by which the start page's button moves the clock.</summary>
-    public const int Days = 3;
+    public const int DaysToAdvance = 3;
 
     public bool IsMovable => clock.IsMovable;
 
-    public Task MoveOnAsync() => advance.MoveToAsync(clock.Now + TimeSpan.FromDays(Days));
+    public Task AdvanceAsync() => advance.MoveToAsync(clock.Now + TimeSpan.FromDays(DaysToAdvance));
 
     /// <summary>The page of the newest reminder that is not restricted. Null: there is none to read.</summary>
     public async Task<string?> NewestReminderUrlAsync()

@@ -51,7 +51,7 @@ public sealed class DemoDoors(
     ViewContexts views
 )
 {
-    public async Task<IReadOnlyList<DemoDoorView>> CasesAsync(Language language)
+    public async Task<IReadOnlyList<DemoDoorView>> ListCaseDoorsAsync(Language language)
     {
         var doors = new List<DemoDoorView>();
         foreach (var showcase in showcases)
@@ -59,7 +59,7 @@ public sealed class DemoDoors(
         return doors;
     }
 
-    public async Task<DemoLogin?> LoginAsync(DemoDoor door, Language language)
+    public async Task<DemoLogin?> FindLoginAsync(DemoDoor door, Language language)
     {
         if (showcases.FirstOrDefault(showcase => showcase.Door == door) is { } match)
             return (await ViewAsync(match, language)).Seat;
@@ -94,20 +94,20 @@ public sealed class DemoDoors(
             .OrderByDescending(state => state.Subject.Name == showcase.Subject);
         foreach (var state in showcaseFirst)
             if (await logins.FindForNextWorkAsync(state, language) is var (item, login))
-                return Waiting(showcase.Door, state, item, login, language);
-        return new(showcase.Door, await StarterAsync(showcase, language));
+                return ViewOfWaitingCase(showcase.Door, state, item, login, language);
+        return new(showcase.Door, await FindStarterAsync(showcase, language));
     }
 
-    private DemoDoorView Waiting(DemoDoor door, CaseState state, WorkItem item, DemoLogin login, Language language)
+    private DemoDoorView ViewOfWaitingCase(DemoDoor door, CaseState state, WorkItem item, DemoLogin login, Language language)
     {
         var definition = views.Definition(state);
         var phases = definition.Layout.Phases;
-        var current = phases.FirstOrDefault(phase => phase.Steps.Any(step => step.Id == item.Step));
+        var currentPhase = phases.FirstOrDefault(phase => phase.Steps.Any(step => step.Id == item.Step));
         return new(door, login)
         {
             Step = definition[item.Step].Label.In(language),
             Phases = [.. phases.Select(phase => phase.Name.In(language))],
-            CurrentPhase = (current?.Number ?? 1) - 1,
+            CurrentPhase = (currentPhase?.Number ?? 1) - 1,
         };
     }
 
@@ -115,7 +115,7 @@ public sealed class DemoDoors(
     /// Finds somebody who can start the procedure. If it is switched off, finds the administrator, who can switch it
     /// on.
     /// </summary>
-    private Task<DemoLogin?> StarterAsync(DemoShowcase showcase, Language language)
+    private Task<DemoLogin?> FindStarterAsync(DemoShowcase showcase, Language language)
     {
         var current = referenceData.Current;
         var directory = current.Directory;

@@ -22,7 +22,7 @@ public sealed class DemoEscalations(
 )
 {
     /// <summary>The page of the newest such email. Null: there is none to read.</summary>
-    public async Task<string?> NewestAsync()
+    public async Task<string?> NewestUrlAsync()
     {
         if (!preview.IsAvailable)
             return null;
@@ -33,11 +33,11 @@ public sealed class DemoEscalations(
         {
             var ofThatDay = new OutboxSearch(leader.Name, Kind: null, escalation.On);
             var listing = await outbox.ListAsync(reader.ForReads(), search: ofThatDay);
-            var morning = listing.Items.LastOrDefault(mail =>
+            var email = listing.Items.LastOrDefault(mail =>
                 mail.Person == leader.Person && mail.Kind is MailKinds.Morning or MailKinds.Brief
             );
-            if (morning is not null)
-                return $"/administration/outbox/{morning.Id}";
+            if (email is not null)
+                return $"/administration/outbox/{email.Id}";
         }
         return null;
     }

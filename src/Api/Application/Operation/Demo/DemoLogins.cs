@@ -29,7 +29,7 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
     {
         foreach (var holder in referenceData.Current.Directory.Holders(role, place, Today))
             if (await accounts.FindByPersonAsync(holder.Person) is { Enabled: true } account)
-                return new(account.UserName, account.Name, PostWords(role, language), address);
+                return new(account.UserName, account.Name, PostLabel(role, language), address);
         return null;
     }
 
@@ -50,7 +50,7 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
         {
             if (await accounts.FindByPersonAsync(assignee.Person) is not { Enabled: true } account)
                 continue;
-            var post = PostWords(assignee.Role, language);
+            var post = PostLabel(assignee.Role, language);
             return (item, new(account.UserName, account.Name, post, AddressOf(state, item)) { Case = state.Id });
         }
         return null;
@@ -66,6 +66,6 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
     private static string AddressOf(CaseState state, WorkItem item) =>
         item.Together is { } row ? $"/work/sheets/{row.Key}" : $"/work-items/{new WorkItemKey(state.Id, item.Id)}";
 
-    private string PostWords(string role, Language language) =>
+    private string PostLabel(string role, Language language) =>
         referenceData.Current.Directory.Roles.LabelOfHolder(role).In(language).ToLowerInvariant();
 }

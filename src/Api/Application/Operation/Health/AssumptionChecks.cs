@@ -11,8 +11,8 @@ public sealed class AssumptionChecks(Assumptions assumptions) : IHealthChecks
 
     public async Task<HealthFinding[]> RunAsync()
     {
-        var waiting = (await assumptions.InUseAsync(Language.Vietnamese)).Count(value => value.AcceptedBy is null);
-        if (waiting == 0)
+        var unaccepted = (await assumptions.InUseAsync(Language.Vietnamese)).Count(value => value.AcceptedBy is null);
+        if (unaccepted == 0)
             return
             [
                 HealthFinding.Fine(
@@ -23,8 +23,8 @@ public sealed class AssumptionChecks(Assumptions assumptions) : IHealthChecks
             ];
 
         var state = new Text(
-            $"{waiting} giá trị giả định đang quyết định kết quả mà chưa ai chấp nhận",
-            $"Nobody has accepted {Plural.Format(waiting, "assumed value")} on which outcomes depend"
+            $"{unaccepted} giá trị giả định đang quyết định kết quả mà chưa ai chấp nhận",
+            $"Nobody has accepted {Plural.Format(unaccepted, "assumed value")} on which outcomes depend"
         );
         return
         [

@@ -15,9 +15,9 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
 
     public async Task<HealthFinding[]> RunAsync() =>
         [
-            CheckBackup(await store.SinceAsync(HealthStore.Backup)),
-            CheckVerification(await store.SinceAsync(HealthStore.Verification)),
-            .. demo.On ? [] : new[] { CheckCopy(await store.SinceAsync(HealthStore.Copy)) },
+            CheckBackup(await store.TimeSinceAsync(HealthStore.Backup)),
+            CheckVerification(await store.TimeSinceAsync(HealthStore.Verification)),
+            .. demo.On ? [] : new[] { CheckCopy(await store.TimeSinceAsync(HealthStore.Copy)) },
         ];
 
     private static HealthFinding CheckBackup(TimeSpan? age)

@@ -9,7 +9,7 @@ internal sealed class GapChecks(GapQueries gaps) : IHealthChecks
 
     public async Task<HealthFinding[]> RunAsync()
     {
-        var counts = (await gaps.TodayAsync())
+        var counts = (await gaps.FindForTodayAsync())
             .Where(gap => gap.Kind.Blocks || gap.Kind == GapKind.Confirmation)
             .CountBy(gap => gap.Kind)
             .ToArray();

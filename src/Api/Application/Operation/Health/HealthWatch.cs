@@ -25,18 +25,18 @@ public sealed class HealthWatch(
     {
         await store.RecordAsync(HealthStore.Watch);
         await referenceData.RefreshAsync();
-        var before = await store.BadChecksAsync();
+        var previouslyFailed = await store.BadChecksAsync();
         HealthFinding[] failed = [.. (await doctor.CheckAsync()).Where(check => check.IsBad)];
-        if (before.SequenceEqual(failed.Select(KeyOf)))
+        if (previouslyFailed.SequenceEqual(failed.Select(KeyOf)))
             return;
-        var newlyFailed = Array.FindAll(failed, check => !before.Contains(KeyOf(check)));
-        await store.SaveAsync(failed.Select(KeyOf), newlyFailed.Length > 0 ? await MailsAsync(newlyFailed) : []);
+        var newlyFailed = Array.FindAll(failed, check => !previouslyFailed.Contains(KeyOf(check)));
+        await store.SaveAsync(failed.Select(KeyOf), newlyFailed.Length > 0 ? await BuildEmailCallsAsync(newlyFailed) : []);
     }
 
     /// <summary>The key includes the urgency, so a check that becomes more urgent is reported again.</summary>
     private static string KeyOf(HealthFinding check) => $"{check.Id}:{(int)check.Urgency}";
 
-    private async Task<Call[]> MailsAsync(HealthFinding[] newlyFailed)
+    private async Task<Call[]> BuildEmailCallsAsync(HealthFinding[] newlyFailed)
     {
         var administrators = referenceData
             .Current.Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))
@@ -49,8 +49,8 @@ public sealed class HealthWatch(
         var key = $"{MailKinds.Health}/{clock.Today:O}/{string.Join(',', newlyFailed.Select(KeyOf))}";
         return
         [
-            .. recipients.Select(to =>
-                outbox.Queuing($"{key}/{to.Person}", MailKinds.Health, to.Person, to.Name, content, clock.Now)
+            .. recipients.Select(recipient =>
+                outbox.BuildQueueCall($"{key}/{recipient.Person}", MailKinds.Health, recipient.Person, recipient.Name, content, clock.Now)
             ),
         ];
     }

@@ -38,7 +38,7 @@ public static class KnownSettings
         .. KeysOf(typeof(GatewayOptions), GatewayOptions.Section),
     ];
 
-    public static UnknownSetting[] UnknownIn(IConfiguration configuration)
+    public static UnknownSetting[] FindUnknown(IConfiguration configuration)
     {
         var connections = configuration.GetSection(Connections.Section).GetChildren();
         string[] known =
@@ -53,8 +53,8 @@ public static class KnownSettings
             let key = setting.Key
             where setting.Value is not null && key.Contains(':', StringComparison.Ordinal)
             where !known.Any(other => AnyCase.Equals(key, other) || IsWithin(key, other) || IsWithin(other, key))
-            let nearest = known.MinBy(other => Typos(key, other))
-            where sections.Contains(SectionOf(key)) || Typos(key, nearest) <= MaxTypos
+            let nearest = known.MinBy(other => CountTypos(key, other))
+            where sections.Contains(SectionOf(key)) || CountTypos(key, nearest) <= MaxTypos
             orderby key
             select new UnknownSetting(key, nearest),
         ];
@@ -79,6 +79,6 @@ public static class KnownSettings
 
     private static string SectionOf(string key) => key.Split(':')[0];
 
-    private static int Typos(string typed, string known) =>
+    private static int CountTypos(string typed, string known) =>
         Levenshtein.Distance(typed.ToUpperInvariant(), known.ToUpperInvariant());
 }

@@ -7,8 +7,8 @@ namespace Procedures.Api.Application.Operation.Health;
 
 /// <summary>Checks that every task has an assignee who can sign in, requests have approvers, and the calendar knows the next holidays.</summary>
 internal sealed class OfficeChecks(
-    StrandedWorkStore stranded,
-    TwoPersonRule rule,
+    StrandedWorkStore strandedWork,
+    TwoPersonRule twoPersonRule,
     ReferenceDataCache referenceData,
     CaseClock clock
 ) : IHealthChecks
@@ -25,7 +25,7 @@ internal sealed class OfficeChecks(
 
     private async Task<HealthFinding> CheckTasksAsync()
     {
-        if (!await stranded.AnyAsync())
+        if (!await strandedWork.AnyAsync())
             return HealthFinding.Fine(
                 Work,
                 "Việc nào cũng có người đăng nhập được",
@@ -47,7 +47,7 @@ internal sealed class OfficeChecks(
 
     private async Task<HealthFinding> CheckApproversAsync()
     {
-        var active = (await rule.OfficeApproversAsync()).Count(approver => approver.IsAble);
+        var active = (await twoPersonRule.OfficeApproversAsync()).Count(approver => approver.IsAble);
         Text office = referenceData.Current.Directory.StandaloneAt(clock.Today) is null
             ? new("Cấp tỉnh", "The province")
             : new("Đảng ủy", "The committee");

@@ -58,9 +58,9 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
         ),
     };
 
-    public async Task<HealthFinding[]> RunAsync() => [CheckOf(await database.ReplicationAsync())];
+    public async Task<HealthFinding[]> RunAsync() => [FindingOf(await database.ReplicationAsync())];
 
-    private static HealthFinding CheckOf(Replication replication) =>
+    private static HealthFinding FindingOf(Replication replication) =>
         replication switch
         {
             Replication.None => HealthFinding.Fine(Id, "Không dùng máy dự phòng", "No standby is in use"),

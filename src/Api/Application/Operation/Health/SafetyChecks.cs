@@ -58,25 +58,25 @@ internal sealed class SafetyChecks(
 
     private HealthFinding CheckCertificate()
     {
-        if (certificate.Own is not { } own)
+        if (certificate.Own is not { } served)
             return HealthFinding.Fine(
                 Certificate,
                 "Máy chủ này không giữ chứng thư HTTPS",
                 "This host holds no HTTPS certificate"
             );
-        var end = DateOnly.FromDateTime(own.NotAfter).Print();
-        var left = own.NotAfter - time.GetUtcNow();
-        var fits = PublicAddress.Read(configuration) is not { } address || own.MatchesHostname(address.IdnHost);
-        if (fits && left > SiteCertificate.RenewalTime)
+        var expiryDate = DateOnly.FromDateTime(served.NotAfter).Print();
+        var timeLeft = served.NotAfter - time.GetUtcNow();
+        var matchesAddress = PublicAddress.Read(configuration) is not { } address || served.MatchesHostname(address.IdnHost);
+        if (matchesAddress && timeLeft > SiteCertificate.RenewalTime)
             return HealthFinding.Fine(
                 Certificate,
-                $"Chứng thư HTTPS dùng đến {end}",
-                $"The HTTPS certificate is valid until {end}"
+                $"Chứng thư HTTPS dùng đến {expiryDate}",
+                $"The HTTPS certificate is valid until {expiryDate}"
             );
-        Text state = fits
-            ? new($"Chứng thư HTTPS hết hạn ngày {end}", $"The HTTPS certificate ends on {end}")
+        Text state = matchesAddress
+            ? new($"Chứng thư HTTPS hết hạn ngày {expiryDate}", $"The HTTPS certificate ends on {expiryDate}")
             : new("Chứng thư HTTPS cấp cho địa chỉ khác", "The HTTPS certificate is for another address");
-        return new(Certificate, fits && left > TimeSpan.Zero ? Urgency.ThisWeek : Urgency.Now, state)
+        return new(Certificate, matchesAddress && timeLeft > TimeSpan.Zero ? Urgency.ThisWeek : Urgency.Now, state)
         {
             Remedy = new(
                 "Trên máy chủ, chạy lại “procedures set-address”, kèm tệp chứng thư mới nếu có.",

@@ -41,7 +41,7 @@ internal sealed class SendingChecks(
         ];
     }
 
-    private static HealthFinding Unaddressed(string id, long emails, string page) =>
+    private static HealthFinding UnaddressedFinding(string id, long emails, string page) =>
         new(
             id,
             Urgency.ThisWeek,
@@ -78,7 +78,7 @@ internal sealed class SendingChecks(
             };
         }
         return unaddressed > 0 && transport.IsConfigured
-            ? Unaddressed(Addresses, unaddressed, "/administration/outbox?state=no-address")
+            ? UnaddressedFinding(Addresses, unaddressed, "/administration/outbox?state=no-address")
             : HealthFinding.Fine(Addresses, "Người dùng nào cũng có địa chỉ thư", "Every user has an email address");
     }
 
@@ -96,9 +96,9 @@ internal sealed class SendingChecks(
         }
         // one email that waits for a full mailbox is no fault of the server
         var isRefusing = (await mailServer.ReadAsync()).Fault is not null;
-        var stuck = await store.CountStuckAsync(messages: false, clock.Now + -MaxWait, orRefused: isRefusing);
+        var stuck = await store.CountStuckAsync(shortMessages: false, clock.Now + -MaxWait, orRefused: isRefusing);
         if (stuck == 0 && unaddressed > 0)
-            return Unaddressed(Mail, unaddressed, ContactQueries.MissingPage);
+            return UnaddressedFinding(Mail, unaddressed, ContactQueries.MissingPage);
         if (stuck == 0)
             return HealthFinding.Fine(Mail, "Thư gửi đi bình thường", "Emails are being sent");
         return new(
@@ -119,7 +119,7 @@ internal sealed class SendingChecks(
     {
         if (!gateway.IsConfigured)
             return HealthFinding.Fine(Gateway, "Không dùng cổng tin nhắn", "No gateway is in use");
-        var stuck = await store.CountStuckAsync(messages: true, clock.Now + -MaxWait, orRefused: true);
+        var stuck = await store.CountStuckAsync(shortMessages: true, clock.Now + -MaxWait, orRefused: true);
         if (stuck == 0)
             return HealthFinding.Fine(Gateway, "Tin nhắn gửi đi bình thường", "Text messages are being sent");
         return new(Gateway, Urgency.Now, new("Cổng tin nhắn không nhận tin", "The gateway is not accepting messages"))
@@ -135,7 +135,7 @@ internal sealed class SendingChecks(
 
     private async Task<HealthFinding> CheckWebhooksAsync()
     {
-        if (await webhooks.FailingAsync(most: 1) is [])
+        if (await webhooks.FailingAsync(limit: 1) is [])
             return HealthFinding.Fine(
                 Webhooks,
                 "Không có thông tin nào kẹt khi gửi sang hệ thống khác",

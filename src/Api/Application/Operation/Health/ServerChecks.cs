@@ -26,17 +26,17 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
 
     private HealthFinding CheckDisk()
     {
-        if (database.FreeBytes >> 20 is not { } megabytes)
+        if (database.FreeBytes >> 20 is not { } freeMegabytes)
             return HealthFinding.Fine(
                 Disk,
                 "Ổ đĩa của PostgreSQL không xem được từ đây",
                 "PostgreSQL's disk space cannot be checked from here"
             );
-        var least = LeastFreeMegabytes(configuration);
-        if (megabytes >= WarningFactor * least)
+        var minMegabytes = LeastFreeMegabytes(configuration);
+        if (freeMegabytes >= WarningFactor * minMegabytes)
             return HealthFinding.Fine(Disk, "Ổ đĩa còn đủ chỗ", "There is enough disk space");
-        var state = new Text($"Ổ đĩa chỉ còn {megabytes} MB", $"The disk has only {megabytes} MB left");
-        return new(Disk, megabytes < least ? Urgency.Now : Urgency.ThisWeek, state)
+        var state = new Text($"Ổ đĩa chỉ còn {freeMegabytes} MB", $"The disk has only {freeMegabytes} MB left");
+        return new(Disk, freeMegabytes < minMegabytes ? Urgency.Now : Urgency.ThisWeek, state)
         {
             Remedy = new(
                 "Chuyển các bản sao lưu cũ sang máy khác, hoặc tăng dung lượng ổ đĩa.",
@@ -48,7 +48,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
     private async Task<HealthFinding> CheckTimersAsync()
     {
         // no timer runs in a demo, whose visitor moves the clock
-        if (clock.IsMovable || await store.SinceAsync(HealthStore.Watch) <= MaxWatchAge)
+        if (clock.IsMovable || await store.TimeSinceAsync(HealthStore.Watch) <= MaxWatchAge)
             return HealthFinding.Fine(Timers, "Nhắc hạn đang chạy", "The scheduler is running");
         return new(Timers, Urgency.Now, new("Nhắc hạn và gửi thư đang dừng", "Reminders and emails have stopped"))
         {
@@ -61,7 +61,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
 
     private HealthFinding CheckSettings()
     {
-        if (KnownSettings.UnknownIn(configuration) is not [_, ..] unknown)
+        if (KnownSettings.FindUnknown(configuration) is not [_, ..] unknown)
             return HealthFinding.Fine(Settings, "Cấu hình không có mục lạ", "All settings are recognised");
         var keys = string.Join(", ", unknown.Select(setting => setting.Key));
         var suggestions = string.Join("; ", unknown.Select(setting => $"{setting.Key} → {setting.Nearest}"));

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Operation.Setup;
 [Singleton]
 public sealed class AccountSteps(
     PostQueries posts,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     ContactStore contacts,
     AccountStore accounts,
     GapQueries gaps
@@ -21,22 +21,22 @@ public sealed class AccountSteps(
     /// The step for the two approvers. Once they have chosen a password, the two-person rule applies, and each new
     /// account needs one of them.
     /// </summary>
-    internal async Task<SetupStepView> ApproversAsync(ViewContext context)
+    internal async Task<SetupStepView> ApproversStepAsync(ViewContext context)
     {
-        var approvers = await rule.OfficeApproversAsync();
+        var approvers = await twoPersonRule.OfficeApproversAsync();
         string[] activeNames = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
         var isDone = activeNames.Length >= TwoPersonRule.ApproversNeeded;
         if (
             !isDone
-            && await WithoutPasswordAsync(approvers.Select(approver => approver.Post), activeNames.Length)
-                is { } awaited
+            && await NamesWithoutPasswordAsync(approvers.Select(approver => approver.Post), activeNames.Length)
+                is { } awaitedNames
         )
             return new(
                 "approvers",
                 context.Say("Hai người duyệt quyền", "The two approvers"),
                 context.Say(
-                    $"Đã cấp tài khoản; chờ {awaited} đặt mật khẩu",
-                    $"The accounts exist. Waiting for {awaited} to set a password"
+                    $"Đã cấp tài khoản; chờ {awaitedNames} đặt mật khẩu",
+                    $"The accounts exist. Waiting for {awaitedNames} to set a password"
                 ),
                 Done: false,
                 "/administration/approvers",
@@ -61,19 +61,19 @@ public sealed class AccountSteps(
     }
 
     /// <summary>Names the approvers who still have a one-time password. Null if accounts are missing too.</summary>
-    private async Task<string?> WithoutPasswordAsync(IEnumerable<Position> posts, int active)
+    private async Task<string?> NamesWithoutPasswordAsync(IEnumerable<Position> posts, int activeCount)
     {
-        var given = await accounts.ListByPeopleAsync([.. posts.Select(post => post.Person)]);
+        var approverAccounts = await accounts.ListByPeopleAsync([.. posts.Select(post => post.Person)]);
         string[] names =
         [
-            .. given
+            .. approverAccounts
                 .Values.Where(account => account is { Enabled: true, OneTime: true })
                 .Select(account => account.Name),
         ];
-        return active + names.Length >= TwoPersonRule.ApproversNeeded ? string.Join(", ", names) : null;
+        return activeCount + names.Length >= TwoPersonRule.ApproversNeeded ? string.Join(", ", names) : null;
     }
 
-    internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)
+    internal async Task<SetupStepView> PostsStepAsync(ViewContext context, bool hasMembers)
     {
         var page = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
         var ready = context.Number(page.All - page.Open);
@@ -107,9 +107,9 @@ public sealed class AccountSteps(
             && !context.Organisations.WithoutAccount.Contains(post.Person)
         );
 
-    internal async Task<SetupStepView> GapsAsync(ViewContext context, bool hasMembers)
+    internal async Task<SetupStepView> GapsStepAsync(ViewContext context, bool hasMembers)
     {
-        var blocking = (await gaps.TodayAsync()).Count(gap => gap.Kind.Blocks);
+        var blocking = (await gaps.FindForTodayAsync()).Count(gap => gap.Kind.Blocks);
         return new(
             "gaps",
             context.Say("Cấp ủy viên, những gì còn thiếu", "Committee members and missing information"),

@@ -21,7 +21,7 @@ internal sealed class GapFinder(
     private readonly OrganisationDirectory directory = referenceData.Directory;
 
     /// <summary>Returns every gap. Those that block cases come first.</summary>
-    public Gap[] All()
+    public Gap[] FindAll()
     {
         var posts = needs
             .Posts.Keys.Select(post => new NeededPost(
@@ -32,17 +32,17 @@ internal sealed class GapFinder(
             .ToArray();
         Gap[] found =
         [
-            .. Rules(),
+            .. MissingRules(),
             .. EmptyBodies(),
             .. VacantPosts(posts),
-            .. Accounts(posts),
-            .. Addresses(posts),
-            .. Confirmations(posts),
+            .. MissingAccounts(posts),
+            .. MissingAddresses(posts),
+            .. MissingConfirmations(posts),
         ];
         return [.. found.OrderByDescending(gap => gap.Kind.Blocks)];
     }
 
-    private IEnumerable<Gap> Rules() =>
+    private IEnumerable<Gap> MissingRules() =>
         from need in needs.Rules
         where !referenceData.Rules.TryAt(need.Key, day, out _, referenceData.Province)
         let sentence = new Text(
@@ -92,10 +92,10 @@ internal sealed class GapFinder(
             string.Join(", ", posts.Select(post => directory.Roles.LabelOf(post.Role).In(language)));
     }
 
-    private IEnumerable<Gap> Accounts(NeededPost[] posts)
+    private IEnumerable<Gap> MissingAccounts(NeededPost[] posts)
     {
         var withoutAccount = posts.Where(post => !post.Holders.Any(holder => hasEmail.ContainsKey(holder.Person)));
-        return ByUnit(
+        return GapsByUnit(
             GapKind.Account,
             withoutAccount.SelectMany(post => post.Holders),
             new("Sẽ nhận việc nhưng chưa có tài khoản đang mở", "Will be assigned tasks but cannot sign in"),
@@ -106,8 +106,8 @@ internal sealed class GapFinder(
     /// <summary>
     /// This gap is computed from the procedures in use, so it does not reveal whether a restricted task is waiting.
     /// </summary>
-    private IEnumerable<Gap> Confirmations(NeededPost[] posts) =>
-        ByUnit(
+    private IEnumerable<Gap> MissingConfirmations(NeededPost[] posts) =>
+        GapsByUnit(
             GapKind.Confirmation,
             from post in posts
             where needs.RestrictedPosts.Contains((post.Organisation, post.Role))
@@ -122,8 +122,8 @@ internal sealed class GapFinder(
             unit => $"/administration/posts?organisation={unit}&state={PostQueries.Unconfirmed}"
         );
 
-    private IEnumerable<Gap> Addresses(NeededPost[] posts) =>
-        ByUnit(
+    private IEnumerable<Gap> MissingAddresses(NeededPost[] posts) =>
+        GapsByUnit(
             GapKind.Address,
             posts
                 .SelectMany(post => post.Holders)
@@ -132,7 +132,7 @@ internal sealed class GapFinder(
             unit => $"/administration/contacts?organisation={unit}&state=missing"
         );
 
-    private IEnumerable<Gap> ByUnit(
+    private IEnumerable<Gap> GapsByUnit(
         GapKind kind,
         IEnumerable<Holder> people,
         Text problem,

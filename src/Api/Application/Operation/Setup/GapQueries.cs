@@ -24,9 +24,9 @@ public sealed class GapQueries(ReferenceDataCache referenceData, AccountStore ac
     private static readonly PageCache<DateOnly, Gap[]> GapsOfPage = new();
 
     /// <summary>The gaps of the procedures that are in use today.</summary>
-    public async Task<GapView[]> ListAsync(Language language) => ViewsOf(await TodayAsync(), language);
+    public async Task<GapView[]> ListAsync(Language language) => ViewsOf(await FindForTodayAsync(), language);
 
-    internal Task<Gap[]> TodayAsync()
+    internal Task<Gap[]> FindForTodayAsync()
     {
         var current = referenceData.Current;
         var today = clock.Today;
@@ -63,7 +63,7 @@ public sealed class GapQueries(ReferenceDataCache referenceData, AccountStore ac
     private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData current, DateOnly day)
     {
         var unconfirmed = (await accounts.UnconfirmedAsync()).Select(account => account.Person).ToHashSet();
-        return new GapFinder(needs, current, await accounts.WhoHasEmailAsync(), unconfirmed, day).All();
+        return new GapFinder(needs, current, await accounts.WhoHasEmailAsync(), unconfirmed, day).FindAll();
     }
 
     private GapView[] ViewsOf(Gap[] gaps, Language language) =>

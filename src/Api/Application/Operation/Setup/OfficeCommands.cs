@@ -19,7 +19,7 @@ public enum OfficeKind
 
 /// <summary>Records that one committee uses the system alone, or that its province has joined later.</summary>
 [Singleton]
-public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache referenceData, TwoPersonRule rule)
+public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache referenceData, TwoPersonRule twoPersonRule)
 {
     /// <summary>The code of the province until somebody enters the real one.</summary>
     public const string PlaceholderCode = "000";
@@ -47,7 +47,7 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
     /// <param name="name">"xã An Bình", with or without "Đảng bộ"</param>
     /// <param name="province">"Gia Lai", with or without "tỉnh"</param>
     /// <param name="board">null: the organisation board has the usual name</param>
-    public async Task<Refusal?> BeginAloneAsync(Viewer by, string? name, string? province, string? board)
+    public async Task<Refusal?> StartStandaloneAsync(Viewer by, string? name, string? province, string? board)
     {
         var directory = referenceData.Current.Directory;
         if (!by.Administrator)
@@ -59,7 +59,7 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
         if (string.IsNullOrWhiteSpace(province))
             return Refusal.Invalid("province", "Đề nghị ghi tên tỉnh, thành phố.", "Enter the name of your province.");
 
-        var founding = Founding(OfficeNames.OfCommittee(name), board, directory);
+        var founding = BuildFoundingCommand(OfficeNames.OfCommittee(name), board, directory);
         // create the committee last: if that is refused, the setup still asks its first question
         var refusal = await NameProvinceAsync(by, OfficeNames.OfProvince(province), directory);
         return refusal ?? (await register.DoAsync(by, founding)).Refusal;
@@ -73,21 +73,21 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
             return Refusal.NotAllowed;
         if (directory.StandaloneAt(by.Today) is not { } committee)
             return null;
-        var ofProvince = (await rule.OfficeApproversAsync()).Count(approver =>
+        var provinceApprovers = (await twoPersonRule.OfficeApproversAsync()).Count(approver =>
             approver.IsAble && approver.Post.Organisation == directory.Root
         );
-        if (ofProvince < TwoPersonRule.ApproversNeeded && await rule.IsInForceAsync())
+        if (provinceApprovers < TwoPersonRule.ApproversNeeded && await twoPersonRule.IsInForceAsync())
             return ProvinceNotReady;
 
-        var seen = OrganisationProfile.From(directory.Get(committee), by.Today);
-        var flags = OrganisationProfile.Joined(
-            OrganisationProfile.Split(seen.Flags).Remove(OrganisationFlags.Standalone)
+        var current = OrganisationProfile.From(directory.Get(committee), by.Today);
+        var flags = OrganisationProfile.JoinFlags(
+            OrganisationProfile.SplitFlags(current.Flags).Remove(OrganisationFlags.Standalone)
         );
-        var act = new EditOrganisation(committee, seen, seen with { Flags = flags }, by.Today);
-        return (await register.DoAsync(by, act)).Refusal;
+        var edit = new EditOrganisation(committee, current, current with { Flags = flags }, by.Today);
+        return (await register.DoAsync(by, edit)).Refusal;
     }
 
-    private static FoundOrganisation Founding(string name, string? board, OrganisationDirectory directory)
+    private static FoundOrganisation BuildFoundingCommand(string name, string? board, OrganisationDirectory directory)
     {
         var profile = new OrganisationProfile(
             name,
@@ -105,12 +105,12 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
 
     private async Task<Refusal?> NameProvinceAsync(Viewer by, string name, OrganisationDirectory directory)
     {
-        var seen = OrganisationProfile.From(directory.Get(directory.Root), by.Today);
-        if (seen.Name == name)
+        var current = OrganisationProfile.From(directory.Get(directory.Root), by.Today);
+        if (current.Name == name)
             return null;
-        var wanted = seen with { Name = name, NameEn = name };
-        var act = new EditOrganisation(directory.Root, seen, wanted, From: null, Reason: "Ghi tên tỉnh");
-        var refusal = (await register.DoAsync(by, act)).Refusal;
+        var wanted = current with { Name = name, NameEn = name };
+        var edit = new EditOrganisation(directory.Root, current, wanted, From: null, Reason: "Ghi tên tỉnh");
+        var refusal = (await register.DoAsync(by, edit)).Refusal;
         return refusal is null ? null : Refusal.ForField("province", refusal.Code, refusal.Sentence);
     }
 }

@@ -8,13 +8,13 @@ namespace Procedures.Api.Application.Operation.Setup;
 public static partial class OfficeNames
 {
     /// <summary>"Xã An Bình" and "Đảng ủy xã An Bình" become "Đảng bộ xã An Bình".</summary>
-    public static string OfCommittee(string typed) => Completed(WithoutPrefix(typed));
+    public static string OfCommittee(string typed) => WithPrefix(WithoutPrefix(typed));
 
     /// <summary>"Mẫu" and "Tỉnh ủy Mẫu" become "Đảng bộ tỉnh Mẫu".</summary>
     public static string OfProvince(string typed)
     {
         var name = CityCommittee().Replace(ProvinceCommittee().Replace(WithoutPrefix(typed), "tỉnh "), "thành phố ");
-        return Completed(KindOfPlace().IsMatch(name) ? name : $"tỉnh {name}");
+        return WithPrefix(KindOfPlace().IsMatch(name) ? name : $"tỉnh {name}");
     }
 
     /// <summary>Returns the sector that a completed name states; null if it states none. Some powers depend on it.</summary>
@@ -29,7 +29,7 @@ public static partial class OfficeNames
     private static string WithoutPrefix(string typed) =>
         Prefix().Replace(typed.Trim().Normalize(NormalizationForm.FormC), "");
 
-    private static string Completed(string name) =>
+    private static string WithPrefix(string name) =>
         $"Đảng bộ {KindOfPlace().Replace(name, kind => kind.Value.ToLowerInvariant())}";
 
     [GeneratedRegex(@"^đảng (?:bộ|ủy|uỷ)\s+", RegexOptions.IgnoreCase)]

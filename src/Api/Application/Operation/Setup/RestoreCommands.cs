@@ -41,18 +41,18 @@ public sealed class RestoreCommands(
     public async Task FinishAsync(string file, RestoreOutcome outcome)
     {
         var prefixes = referenceData.Current.Definitions.PublishedOrSwitchedOff.Select(procedure => procedure.Prefix);
-        var skipping = outcome.IsComplete ? [] : await restoration.SkippingCaseNumbersAsync(prefixes);
-        await CommitAsync(skipping, [(Restored, new(Other: Path.GetFileName(file)))]);
+        var skipNumberCalls = outcome.IsComplete ? [] : await restoration.BuildSkipCaseNumberCallsAsync(prefixes);
+        await CommitAsync(skipNumberCalls, [(Restored, new(Other: Path.GetFileName(file)))]);
     }
 
-    /// <param name="locked">the accounts that were disabled, or whose password or second factor was replaced, since the backup</param>
-    public async Task<Refusal?> OpenSignInAsync(IEnumerable<string> locked)
+    /// <param name="userNamesToLock">the accounts that were disabled, or whose password or second factor was replaced, since the backup</param>
+    public async Task<Refusal?> OpenSignInAsync(IEnumerable<string> userNamesToLock)
     {
         if (!await signIn.IsClosedAsync())
             return AlreadyOpen;
-        List<Call> calls = [ClosedSignIn.Opening(), ReferenceDataCache.Invalidating()];
+        List<Call> calls = [ClosedSignIn.BuildOpenCall(), ReferenceDataCache.BuildInvalidateCall()];
         List<(IAuditAct, AuditLogEntry)> entries = [];
-        foreach (var userName in locked)
+        foreach (var userName in userNamesToLock)
         {
             if (await accounts.FindAsync(userName) is not { } account)
                 return Refusal.Invalid(
@@ -61,7 +61,7 @@ public sealed class RestoreCommands(
                     $"There is no account {userName}. Sign-in is still closed."
                 );
             var withoutCredentials = account.WithOneTime(hash: null, clock.Now);
-            calls.Add(AccountStore.Putting(withoutCredentials with { Enabled = false }));
+            calls.Add(AccountStore.BuildSaveCall(withoutCredentials with { Enabled = false }));
             entries.Add((LockedAgain, new(account.Person, account.Name, account.UserName)));
         }
         await CommitAsync(calls, [.. entries, (SignInOpened, new())]);
@@ -72,7 +72,7 @@ public sealed class RestoreCommands(
         database.RunAsync(
             async transaction =>
             {
-                var logged = await AuditLog.AddingAsync(transaction, clock.Now, by: null, "", entries);
+                var logged = await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by: null, "", entries);
                 await transaction.CommitAsync([.. calls, .. logged]);
                 return true;
             },

@@ -47,7 +47,7 @@ public sealed record RolloutChange(
         CheckCells(directory, today) ?? CheckState(today);
 
     /// <summary>Converts the requested state to a switch. The change must have passed its check.</summary>
-    internal UnitSwitch SwitchOn(DateOnly today) =>
+    internal UnitSwitch ToUnitSwitch(DateOnly today) =>
         To switch
         {
             RolloutStates.Off => UnitSwitch.Off,
@@ -100,6 +100,6 @@ public sealed record RolloutChange(
                 $"Enter the start date, such as {example}."
             );
         }
-        return day < today ? RolloutCommands.PastDay : null;
+        return day < today ? RolloutCommands.DayInPast : null;
     }
 }

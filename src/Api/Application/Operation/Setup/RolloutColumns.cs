@@ -16,16 +16,16 @@ internal sealed class RolloutColumns(
     /// smallest column first.
     /// </summary>
     /// <param name="units">the province's own offices come first</param>
-    public RolloutColumnView[] Build(IReadOnlyList<RolloutUnit> units, IReadOnlyCollection<int> apart)
+    public RolloutColumnView[] Build(IReadOnlyList<RolloutUnit> units, IReadOnlyCollection<int> separateUnits)
     {
-        var below = units.Skip(1).ToLookup(unit => apart.Contains(unit.Id));
-        var others = GroupIntoColumns(below[false]).OrderBy(column => column.Units.Count).ToList();
+        var unitsByIsSeparate = units.Skip(1).ToLookup(unit => separateUnits.Contains(unit.Id));
+        var others = GroupIntoColumns(unitsByIsSeparate[false]).OrderBy(column => column.Units.Count).ToList();
         if (others.FindLastIndex(HasDefaultSwitches) is >= 0 and var defaultIndex)
             others[defaultIndex] = AsDefaultColumn(
                 others[defaultIndex],
                 isAll: others[defaultIndex].Units.Count == units.Count - 1
             );
-        return [.. GroupIntoColumns([units[0]]), .. GroupIntoColumns(below[true]), .. others];
+        return [.. GroupIntoColumns([units[0]]), .. GroupIntoColumns(unitsByIsSeparate[true]), .. others];
     }
 
     private IEnumerable<RolloutColumnView> GroupIntoColumns(IEnumerable<RolloutUnit> units) =>
@@ -45,8 +45,8 @@ internal sealed class RolloutColumns(
         var unitSwitch = SwitchesOf(group).Get(unit).AsOf(today);
         if (!unitSwitch.IsOn)
             return new(group.Id, RolloutStates.Off, From: null, LacksFirstDay: false);
-        var opening = group.Procedures.Where(procedure => procedure is { OpensByItself: true, AwaitsOrder: false });
-        var lacksFirstDay = opening.Any(procedure =>
+        var automaticProcedures = group.Procedures.Where(procedure => procedure is { OpensByItself: true, AwaitsOrder: false });
+        var lacksFirstDay = automaticProcedures.Any(procedure =>
             !current.InUse.FirstDayHasCome(procedure.Id, unit, unitSwitch.From ?? today)
         );
         return new(

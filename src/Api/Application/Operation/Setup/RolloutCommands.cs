@@ -43,7 +43,7 @@ public sealed class RolloutCommands(
             ),
         });
 
-    public static readonly AuditAct Act = new("rollout-changed", (row, words) =>
+    public static readonly AuditAct RolloutChanged = new("rollout-changed", (row, words) =>
         row.FirstDay is null
             ? new(
                 $"Tắt nhóm quy trình {row.OtherName}: {row.Detail}.",
@@ -55,7 +55,7 @@ public sealed class RolloutCommands(
             )
     );
 
-    internal static readonly Refusal PastDay = Refusal.Invalid(
+    internal static readonly Refusal DayInPast = Refusal.Invalid(
         "day",
         "Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.",
         "This date is in the past. Choose today or a later date."
@@ -87,35 +87,35 @@ public sealed class RolloutCommands(
     {
         // Another administrator may be changing the rollout. Wait for them, and then read it.
         await AuditLog.LockAsync(transaction);
-        var board = RolloutSwitches.Untouched;
+        var switches = RolloutSwitches.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();
         var suggested = new List<SuggestionPlace>();
         await transaction.ReadAsync(
-            RolloutSwitches.Reading(found => board = found),
-            FirstDayStore.Reading(firstDays),
-            SuggestionStore.ReadingPlaces(suggested.Add)
+            RolloutSwitches.BuildReadQuery(found => switches = found),
+            FirstDayStore.BuildReadQuery(firstDays),
+            SuggestionStore.BuildPlacesQuery(suggested.Add)
         );
-        var before = current with { Switchboard = board, FirstDays = firstDays.ToImmutableDictionary() };
+        var before = current with { Switchboard = switches, FirstDays = firstDays.ToImmutableDictionary() };
         var plan = new RolloutPlan(change, before, now.Day);
-        var accepting = await assumptions.AcceptingAsync(transaction, by, change.Accept);
+        var acceptanceCalls = await assumptions.BuildAcceptCallsAsync(transaction, by, change.Accept);
         if (plan.Moves.Count == 0)
         {
-            if (accepting.Length > 0)
-                await transaction.CommitAsync(accepting);
-            return accepting.Length > 0;
+            if (acceptanceCalls.Length > 0)
+                await transaction.CommitAsync(acceptanceCalls);
+            return acceptanceCalls.Length > 0;
         }
 
         var after = plan.After;
         var withdrawn = suggested.Where(place => !after.IsInUse(place.Procedure, place.Organisation, now.Day));
-        var entries = plan.Moves.Select(move => (Act, EntryOf(move, current.Directory, now.Day)));
+        var entries = plan.Moves.Select(move => (RolloutChanged, EntryOf(move, current.Directory, now.Day)));
         await transaction.CommitAsync([
-            .. accepting,
-            after.Board.Storing(),
-            .. change.OpensAtOnce ? [ScheduleStore.MakingDue(DailyOpenings.Schedule, now)] : Array.Empty<Call>(),
-            .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
-            .. SuggestionStore.Dropping(withdrawn),
-            .. await AuditLog.AddingAsync(transaction, now, by.Person, by.Name, [.. entries]),
-            ReferenceDataCache.Invalidating(),
+            .. acceptanceCalls,
+            after.Board.BuildStoreCall(),
+            .. change.OpensAtOnce ? [ScheduleStore.BuildMakeDueCall(DailyOpenings.ScheduleName, now)] : Array.Empty<Call>(),
+            .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.BuildSetCalls(changed.Key, changed.Value)),
+            .. SuggestionStore.BuildDeleteCalls(withdrawn),
+            .. await AuditLog.BuildAddCallsAsync(transaction, now, by.Person, by.Name, [.. entries]),
+            ReferenceDataCache.BuildInvalidateCall(),
         ]);
         return true;
     }
@@ -124,10 +124,10 @@ public sealed class RolloutCommands(
     private static AuditLogEntry EntryOf(GroupChange move, OrganisationDirectory directory, DateOnly today)
     {
         DateOnly? firstDay = move.To.IsOn ? move.To.From ?? today : null;
-        return new(First: firstDay, Other: move.Group.Name.Vi, Detail: UnitsInWords(move, directory, today));
+        return new(First: firstDay, Other: move.Group.Name.Vi, Detail: DescribeUnits(move, directory, today));
     }
 
-    private static string UnitsInWords(GroupChange move, OrganisationDirectory directory, DateOnly today)
+    private static string DescribeUnits(GroupChange move, OrganisationDirectory directory, DateOnly today)
     {
         OrganisationId[] others = [.. RolloutSwitches.UnitsOn(today, directory).Except(move.Units)];
         if (others.Length == 0)

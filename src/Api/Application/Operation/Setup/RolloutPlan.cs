@@ -19,7 +19,7 @@ internal sealed class RolloutPlan
     private readonly List<GroupChange> moves = [];
     private readonly Dictionary<string, FirstDay?> changedFirstDays = [];
     private readonly Dictionary<string, FirstDay> joining = [];
-    private RolloutSwitches board;
+    private RolloutSwitches switchboard;
     private ImmutableDictionary<string, FirstDay> firstDays;
 
     /// <param name="change">it has passed its check</param>
@@ -29,7 +29,7 @@ internal sealed class RolloutPlan
         this.today = today;
         fromNextPeriod = change.FromNextPeriod;
         opensAtOnce = change.OpensAtOnce;
-        board = before.Switchboard;
+        switchboard = before.Switchboard;
         firstDays = before.FirstDays;
         allUnits = RolloutSwitches.UnitsOn(today, before.Directory);
         foreach (var move in MovesOf(change))
@@ -47,7 +47,7 @@ internal sealed class RolloutPlan
     /// <summary>By procedure, the start date for only those units that this change switches on.</summary>
     public IReadOnlyDictionary<string, FirstDay> Joining => joining;
 
-    public ProcedureUse After => new(board, firstDays, before.Definitions, before.Directory);
+    public ProcedureUse After => new(switchboard, firstDays, before.Definitions, before.Directory);
 
     /// <summary>The groups that have a procedure, in the order in which lists show them.</summary>
     public static IEnumerable<Topic> GroupsOf(DefinitionCatalogue definitions) =>
@@ -56,7 +56,7 @@ internal sealed class RolloutPlan
     private IEnumerable<GroupChange> MovesOf(RolloutChange change)
     {
         var cellsByGroup = change.Cells!.ToLookup(cell => cell.Group);
-        var filledGroups = GroupsOf(before.Definitions).ToHashSet();
+        var groupsWithProcedures = GroupsOf(before.Definitions).ToHashSet();
         foreach (var group in Topic.All)
         {
             RolloutCell[] cells = [.. cellsByGroup[group.Id]];
@@ -66,15 +66,15 @@ internal sealed class RolloutPlan
                 .. allUnits.Where(unit => cells.Any(cell => cell.Units?.Contains(unit.Value) != false)),
             ];
             if (cells.Length > 0)
-                yield return new(group, chosen, laterUnits, change.SwitchOn(today));
-            if (change.RestOff && filledGroups.Contains(group))
+                yield return new(group, chosen, laterUnits, change.ToUnitSwitch(today));
+            if (change.RestOff && groupsWithProcedures.Contains(group))
                 yield return new(group, [.. allUnits.Except(chosen)], !laterUnits, UnitSwitch.Off);
         }
     }
 
     private void Apply(GroupChange move)
     {
-        var switches = board.Get(move.Group);
+        var switches = switchboard.Get(move.Group);
         var changesDefault = move.LaterUnits && switches.Usual.AsOf(today) != move.To;
         var hasChanged = changesDefault || move.Units.Any(unit => switches.Get(unit).AsOf(today) != move.To);
         foreach (var definition in before.Definitions.Published.Where(definition => definition.Topic == move.Group))
@@ -84,7 +84,7 @@ internal sealed class RolloutPlan
 
         if (changesDefault)
             switches = switches.WithUsual(move.To, allUnits);
-        board = board.With(move.Group, switches.With(move.Units, move.To));
+        switchboard = switchboard.With(move.Group, switches.With(move.Units, move.To));
         moves.Add(move);
     }
 
@@ -100,7 +100,7 @@ internal sealed class RolloutPlan
         if (move.To.IsOn)
         {
             joining[definition.Id] = FirstDayOf(units, move);
-            moved = joining[definition.Id].Beside(moved);
+            moved = joining[definition.Id].CombineWith(moved);
         }
         if (JsonSerializer.Serialize(moved) == JsonSerializer.Serialize(old))
             return false;

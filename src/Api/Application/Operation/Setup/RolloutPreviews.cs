@@ -27,12 +27,12 @@ public sealed class RolloutPreviews(
         if ((change.Check(current.Directory, today) ?? assumptions.Check(change.Accept)) is { } refusal)
             return refusal;
         var plan = new RolloutPlan(change, current, today);
-        var starts = await StartsAsync(plan, current, today, language);
-        var stops = await StopsAsync(plan, current, today);
+        var starts = await PreviewStartsAsync(plan, current, today, language);
+        var stops = await PreviewStopsAsync(plan, current, today);
         return new RolloutPreviewView(Changes: plan.Moves.Count > 0, starts, stops);
     }
 
-    private async Task<RolloutStartView?> StartsAsync(
+    private async Task<RolloutStartView?> PreviewStartsAsync(
         RolloutPlan plan,
         ReferenceData current,
         DateOnly today,
@@ -50,7 +50,7 @@ public sealed class RolloutPreviews(
         var byAwaitsOrder = current
             .Definitions.PublishedOrSwitchedOff.Where(definition => moves.Any(move => move.Group == definition.Topic))
             .ToLookup(definition => current.Definitions.IsOff(definition.Id));
-        var beginning = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
+        var startingGroupsAndUnits = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));
         var assumed = await assumptions.ListAsync(byAwaitsOrder[false].Select(definition => definition.Id), language);
         return new(
@@ -58,7 +58,7 @@ public sealed class RolloutPreviews(
             Procedures: byAwaitsOrder[false].Count(),
             Units: units.Length,
             morning,
-            Opens: await OpeningsAsync(plan, byAwaitsOrder[false], morning, language),
+            Opens: await ForecastOpeningsAsync(plan, byAwaitsOrder[false], morning, language),
             Officials: CountOfficials(units, directory, day),
             AwaitOrder: [.. byAwaitsOrder[true].Select(definition => definition.Name.In(language))],
             WithoutOfficer: [.. withoutOfficer.Select(unit => RolloutQueries.NameOf(unit, directory, language))],
@@ -67,11 +67,11 @@ public sealed class RolloutPreviews(
         );
 
         bool IsStarting(Definition definition, OrganisationId place) =>
-            beginning.Contains((definition.Topic, RolloutSwitches.UnitOf(place, directory, day)))
+            startingGroupsAndUnits.Contains((definition.Topic, RolloutSwitches.UnitOf(place, directory, day)))
             && !current.Definitions.IsOff(definition.Id);
     }
 
-    private async Task<List<RolloutOpeningView>> OpeningsAsync(
+    private async Task<List<RolloutOpeningView>> ForecastOpeningsAsync(
         RolloutPlan plan,
         IEnumerable<Definition> definitions,
         DateOnly morning,
@@ -94,7 +94,7 @@ public sealed class RolloutPreviews(
         return found;
     }
 
-    private async Task<RolloutStopView?> StopsAsync(RolloutPlan plan, ReferenceData current, DateOnly today)
+    private async Task<RolloutStopView?> PreviewStopsAsync(RolloutPlan plan, ReferenceData current, DateOnly today)
     {
         var before = current.InUse;
         var after = plan.After;

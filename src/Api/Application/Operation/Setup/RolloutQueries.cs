@@ -15,8 +15,8 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
     /// <summary>The committee that uses the system alone; null if the province uses it.</summary>
     public OrganisationId? Standalone => referenceData.Current.Directory.StandaloneAt(clock.Today);
 
-    /// <param name="apart">these units get columns of their own, so that they can be changed alone</param>
-    public RolloutView Board(IReadOnlyCollection<int> apart, Language language)
+    /// <param name="separateUnits">these units get columns of their own, so that they can be changed alone</param>
+    public RolloutView GetTable(IReadOnlyCollection<int> separateUnits, Language language)
     {
         var current = referenceData.Current;
         RolloutGroupView[] groups =
@@ -30,7 +30,7 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
             groups = Array.ConvertAll(groups, group =>
                 group.Id == Topic.Ratings.Id ? group with { IsInFirstSet = true } : group
             );
-        return new(current.InUse.IsNewInstallation, groups, columns.Build(Units(language), apart));
+        return new(current.InUse.IsNewInstallation, groups, columns.Build(Units(language), separateUnits));
     }
 
     /// <summary>The province's own offices come first.</summary>

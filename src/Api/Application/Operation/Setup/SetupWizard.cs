@@ -56,27 +56,27 @@ public sealed class SetupWizard(
         var kind = OfficeCommands.KindOf(directory, viewer.Today);
         var memberCount = await members.CountAsync(directory.Root);
         var hasMembers = memberCount > 0;
-        var approvers = await accountSteps.ApproversAsync(context);
-        var posts = await accountSteps.PostsAsync(context, hasMembers);
-        var procedures = Rollout(context);
+        var approvers = await accountSteps.ApproversStepAsync(context);
+        var posts = await accountSteps.PostsStepAsync(context, hasMembers);
+        var procedures = RolloutStep(context);
 
         // a committee's list creates its cells, and its approvers get their slips with everybody else
         SetupStepView[] needed =
             kind == OfficeKind.Province
-                ? [Units(context), Members(memberCount, context), approvers, posts, procedures]
-                : [Members(memberCount, context), posts, procedures, approvers];
+                ? [UnitsStep(context), MembersStep(memberCount, context), approvers, posts, procedures]
+                : [MembersStep(memberCount, context), posts, procedures, approvers];
         SetupStepView[] later =
         [
-            await CellsAsync(context),
-            await PapersAsync(context),
-            await accountSteps.GapsAsync(context, hasMembers),
+            await CellsStepAsync(context),
+            await PapersStepAsync(context),
+            await accountSteps.GapsStepAsync(context, hasMembers),
             .. await accountSteps.RemainingStepsAsync(context),
         ];
         SetupStepView[] steps =
         [
-            Completed("server", context.Say("Máy chủ, người quản trị", "Server and administrator"), viewer.UserName),
-            Completed("password", context.Say("Mật khẩu của đồng chí", "Your password"), context.Say("Đã đặt", "Set")),
-            Office(kind, context),
+            CompletedStep("server", context.Say("Máy chủ, người quản trị", "Server and administrator"), viewer.UserName),
+            CompletedStep("password", context.Say("Mật khẩu của đồng chí", "Your password"), context.Say("Đã đặt", "Set")),
+            OfficeStep(kind, context),
             .. needed,
             .. later.Select(step => step with { CanWait = true }),
         ];
@@ -85,7 +85,7 @@ public sealed class SetupWizard(
         return steps;
     }
 
-    private static SetupStepView Office(OfficeKind kind, ViewContext context) =>
+    private static SetupStepView OfficeStep(OfficeKind kind, ViewContext context) =>
         new(
             "province",
             context.Say("Đơn vị của đồng chí", "Your office"),
@@ -98,7 +98,7 @@ public sealed class SetupWizard(
             "1"
         );
 
-    private static SetupStepView Units(ViewContext context)
+    private static SetupStepView UnitsStep(ViewContext context)
     {
         var directory = context.Organisations;
         var today = context.Today;
@@ -123,7 +123,7 @@ public sealed class SetupWizard(
         );
     }
 
-    private static SetupStepView Members(int count, ViewContext context) =>
+    private static SetupStepView MembersStep(int count, ViewContext context) =>
         new(
             "members",
             context.Say("Đảng viên", "Members"),
@@ -139,7 +139,7 @@ public sealed class SetupWizard(
             "5–20"
         );
 
-    private async Task<SetupStepView> PapersAsync(ViewContext context) =>
+    private async Task<SetupStepView> PapersStepAsync(ViewContext context) =>
         new(
             "papers",
             context.Say("Sổ văn bản", "Paper numbering"),
@@ -150,13 +150,13 @@ public sealed class SetupWizard(
             "3"
         );
 
-    private static SetupStepView Completed(string id, string name, string state) =>
+    private static SetupStepView CompletedStep(string id, string name, string state) =>
         new(id, name, state, Done: true, Address: null, Button: null, Minutes: null);
 
     /// <summary>
     /// An office may begin with one commune, so the step is done once any cell has a meeting day and a term.
     /// </summary>
-    private async Task<SetupStepView> CellsAsync(ViewContext context)
+    private async Task<SetupStepView> CellsStepAsync(ViewContext context)
     {
         var tree = context.Organisations;
         var recorded = await scopes.RecordsAsync(context.Today);
@@ -178,7 +178,7 @@ public sealed class SetupWizard(
         );
     }
 
-    private static SetupStepView Rollout(ViewContext context) =>
+    private static SetupStepView RolloutStep(ViewContext context) =>
         new(
             "procedures",
             context.Say("Quy trình dùng trước", "First procedures"),

@@ -24,12 +24,12 @@ public sealed class StaffingCommands(
     ReferenceDataCache referenceData
 )
 {
-    private static readonly Text TwoAddresses = new(
+    private static readonly Text ConflictingEmails = new(
         "Đồng chí này đã được ghi một địa chỉ thư khác ở trên. Mỗi người chỉ có một địa chỉ.",
         "A different address was entered for this person above. Each person can have only one."
     );
 
-    private static readonly Text BothApprovers = new(
+    private static readonly Text BothApproversNeeded = new(
         "Đề nghị ghi cả bí thư đảng ủy và chủ nhiệm ủy ban kiểm tra, là hai người khác nhau: hai đồng chí duyệt quyền cho nhau.",
         "Enter both the committee secretary and the head of inspection, as two people. They approve requests about each other."
     );
@@ -53,14 +53,14 @@ public sealed class StaffingCommands(
             if (post.Email is { } email && ContactChange.ReadEmail(email) is null)
                 faults.Add(($"email-{entry.Key}", ContactWords.WrongEmail));
             else if (fault is null && rows.Any(earlier => HaveConflictingEmails(earlier, post)))
-                faults.Add(($"email-{entry.Key}", TwoAddresses));
+                faults.Add(($"email-{entry.Key}", ConflictingEmails));
             rows.Add(post with { From = from });
         }
         if (faults.Count == 0 && MissingApprover(rows, viewer.Today) is { } missing)
-            faults.Add(($"name-{missing.Place}-{missing.Role}", BothApprovers));
+            faults.Add(($"name-{missing.Place}-{missing.Role}", BothApproversNeeded));
         return faults.ToRefusal() is { } refusal
             ? HandingOutResult.Refused(refusal)
-            : await handOuts.HandOutAsync(ActingUser.From(viewer), method, rows, keepsAnApprover: true);
+            : await handOuts.HandOutAsync(ActingUser.From(viewer), method, rows, requiresApproverLeft: true);
     }
 
     /// <summary>Nobody is above a standalone committee. If its first approver began alone, nobody could confirm the second.</summary>
@@ -69,13 +69,13 @@ public sealed class StaffingCommands(
         var directory = referenceData.Current.Directory;
         if (directory.StandaloneAt(today) is not { } committee)
             return null;
-        var isFirst =
+        var hasNoApproverYet =
             !directory.PostAt(committee, Roles.CommitteeSecretary, today).Any()
             && !directory.PostAt(committee, Roles.InspectionHead, today).Any();
         var given = rows.Where(row => row.Organisation == committee).ToLookup(row => row.Role, row => row.Person);
         var secretaries = given[Roles.CommitteeSecretary];
         var heads = given[Roles.InspectionHead];
-        if (!isFirst || !secretaries.Concat(heads).Any())
+        if (!hasNoApproverYet || !secretaries.Concat(heads).Any())
             return null;
         if (!secretaries.Any())
             return (committee, Roles.CommitteeSecretary);
@@ -84,7 +84,7 @@ public sealed class StaffingCommands(
 
     /// <summary>The members whom a name may mean: those of the organisation, or else those of the whole province.</summary>
     /// <returns>also whether the name is exactly that of one member of the organisation</returns>
-    public async Task<(Choices Found, bool IsCertain)> FindAsync(
+    public async Task<(Choices Found, bool IsCertain)> FindMembersAsync(
         Viewer viewer,
         OrganisationId place,
         string name,
@@ -93,9 +93,9 @@ public sealed class StaffingCommands(
     {
         if (TextFolding.Fold(name).Length == 0)
             return (Choices.None, false);
-        var local = await search.PeopleAsync(viewer, new(place, name), language);
+        var local = await search.SearchPeopleAsync(viewer, new(place, name), language);
         if (local.Items.Count == 0)
-            return (await search.PeopleAsync(viewer, new(Query: name), language), false);
+            return (await search.SearchPeopleAsync(viewer, new(Query: name), language), false);
         Choice[] exact = [.. local.Items.Where(member => IsSameName(name, member.Name))];
         return exact.Length == 1 && !local.IsCut ? (new Choices(exact, 1), true) : (local, false);
     }
@@ -105,9 +105,9 @@ public sealed class StaffingCommands(
         var post = entry.Post;
         if (entry.Name is not { } name)
             return (post, null);
-        var (found, isCertain) = await FindAsync(viewer, post.Organisation, name, Language.Vietnamese);
+        var (found, isCertain) = await FindMembersAsync(viewer, post.Organisation, name, Language.Vietnamese);
         if (found.Items.Count == 0)
-            return (post, NobodyCalled(name));
+            return (post, MemberNotFoundMessage(name));
         if (isCertain)
             post = post with { Person = new(found.Items[0].Id) };
         else if (found.Items.All(member => member.Id != post.Person.Value))
@@ -121,7 +121,7 @@ public sealed class StaffingCommands(
         return (post, preview.Refusal?.Sentence);
     }
 
-    private static Text NobodyCalled(string name) =>
+    private static Text MemberNotFoundMessage(string name) =>
         name.Length == 0
             ? new("Đề nghị ghi họ tên người có địa chỉ thư này.", "Enter the name of the person with this address.")
             : new(

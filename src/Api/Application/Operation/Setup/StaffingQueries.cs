@@ -59,7 +59,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
     {
         var office = views.Context(viewer, language).Organisations.OfficeAt(viewer.Today);
         var top = (await ListAsync(viewer, office, language))[0];
-        return [top with { Rows = [.. top.Rows.Where(row => GuardedPosts.Approves(row.Role))] }];
+        return [top with { Rows = [.. top.Rows.Where(row => GuardedPosts.CanApprove(row.Role))] }];
     }
 
     /// <summary>
@@ -71,7 +71,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         var directory = views.Context(viewer, Language.Vietnamese).Organisations;
         var isStaffed = directory
             .AllPostsAt(unit)
-            .Any(post => post.Role != Roles.Administrator && !GuardedPosts.Approves(post.Role));
+            .Any(post => post.Role != Roles.Administrator && !GuardedPosts.CanApprove(post.Role));
         return isStaffed ? viewer.Today : StartOfTerm(unit) ?? StartOfTerm(directory.Root);
 
         DateOnly? StartOfTerm(OrganisationId place) =>
@@ -85,7 +85,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         var directory = context.Organisations;
         if (directory.Find(unit)?.Exists(viewer.Today) != true)
             return [];
-        var found = await posts.RowsAsync(unit.Value, context, withLower: unit != directory.Root);
+        var found = await posts.RowsAsync(unit.Value, context, includeDescendants: unit != directory.Root);
         var listed = found.ConvertAll(row => PostQueries.ViewOf(row, context));
         var contactOf = await contacts.ListAsync(listed.Select(row => new PersonId(row.Person ?? 0)));
 
@@ -97,7 +97,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
                 .Remove(Roles.Administrator);
             StaffingRow[] rows = [.. roles.SelectMany(role => RowsOf(role, place))];
             var needsNames = rows.Any(row => row is { Holder: null, IsOptional: false });
-            var members = needsNames ? await search.PeopleAsync(viewer, new(place.Key), language) : Choices.None;
+            var members = needsNames ? await search.SearchPeopleAsync(viewer, new(place.Key), language) : Choices.None;
             groups.Add(new(place.Key, place.First().Organisation.Name, rows, members.IsCut ? [] : members.Items));
         }
         return groups;

@@ -117,7 +117,7 @@ public sealed class SwitchCommands(
     {
         await AuditLog.LockAsync(transaction);
         var switches = new Dictionary<string, SwitchOrder?>();
-        await transaction.ReadAsync(SwitchStore.All(switches));
+        await transaction.ReadAsync(SwitchStore.BuildReadAllQuery(switches));
         var calls = new List<Call>();
         foreach (var procedure in procedures.Distinct().Order(StringComparer.Ordinal))
         {
@@ -138,12 +138,12 @@ public sealed class SwitchCommands(
                             + $"{existing.Date.Print()}."
                     )
                 );
-            calls.Add(SwitchStore.Setting(procedure, order));
+            calls.Add(SwitchStore.BuildSwitchOnCall(procedure, order));
             var entry = new AuditLogEntry(First: order.Date, Other: definition.Name.Vi, Detail: order.Number);
-            calls.Add(await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, SwitchedOn, entry));
+            calls.Add(await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by.Person, by.Name, SwitchedOn, entry));
         }
-        calls.AddRange(await assumptions.AcceptingAsync(transaction, by, accept));
-        await transaction.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
+        calls.AddRange(await assumptions.BuildAcceptCallsAsync(transaction, by, accept));
+        await transaction.CommitAsync([.. calls, ReferenceDataCache.BuildInvalidateCall()]);
         return null;
     }
 }

@@ -65,7 +65,7 @@ public sealed class ServiceAccounts(
     /// <summary>Null for a token that is unknown, revoked or expired.</summary>
     public async Task<ServiceAccount?> AuthenticateAsync(string token)
     {
-        if (await store.OwnerAsync(HashOf(token)) is not { } account || !IsActive(account))
+        if (await store.FindByTokenAsync(HashOf(token)) is not { } account || !IsActive(account))
             return null;
         // another host may have changed the tree
         await referenceData.RefreshAsync();
@@ -93,7 +93,7 @@ public sealed class ServiceAccounts(
         async Task<string> WriteAsync(ITransaction transaction)
         {
             await LogAsync(transaction, viewer, Created, account);
-            await transaction.CommitAsync([ServiceAccountStore.Adding(account, HashOf(token))]);
+            await transaction.CommitAsync([ServiceAccountStore.BuildAddCall(account, HashOf(token))]);
             return token;
         }
     }
@@ -109,7 +109,7 @@ public sealed class ServiceAccounts(
             if (account.IsRevoked)
                 return null;
             await LogAsync(transaction, viewer, Revoked, account);
-            await transaction.CommitAsync([ServiceAccountStore.Revoking(id)]);
+            await transaction.CommitAsync([ServiceAccountStore.BuildRevokeCall(id)]);
             return null;
         }
     }

@@ -67,7 +67,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
         var fields = request.Fields ?? CaseJson.Empty;
         if (WebhookId.Parse(request.Message) is not { } id || fields.ValueKind != JsonValueKind.Object)
             return Refusals.BadRequest;
-        if ((await FindAsync(account, id.Case))?.Message(id) is not { } sent)
+        if ((await FindAsync(account, id.Case))?.FindMessage(id) is not { } sent)
             return Refusal.NoSuchCase;
         if (!connections.ById.TryGetValue(sent.Connection, out var connection) || !connection.Secrets.Any(isSignedWith))
             return WrongSignature;

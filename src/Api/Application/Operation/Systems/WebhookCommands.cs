@@ -26,11 +26,11 @@ public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries
     );
 
     public Task<int> SendAgainAsync(Viewer viewer, IReadOnlyCollection<string> ids) =>
-        ActAsync(viewer, ids, SentAgain, outbox.Requeuing);
+        ChangeFailingAsync(viewer, ids, SentAgain, outbox.BuildRequeueCall);
 
-    public Task<int> GiveUpAsync(Viewer viewer, string id) => ActAsync(viewer, [id], GivenUp, WebhookOutbox.Dropping);
+    public Task<int> GiveUpAsync(Viewer viewer, string id) => ChangeFailingAsync(viewer, [id], GivenUp, WebhookOutbox.BuildDropCall);
 
-    private async Task<int> ActAsync(
+    private async Task<int> ChangeFailingAsync(
         Viewer viewer,
         IReadOnlyCollection<string> ids,
         AuditAct act,

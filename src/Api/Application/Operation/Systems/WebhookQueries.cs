@@ -61,7 +61,7 @@ public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections
     public const int MaxShown = 100;
 
     public async Task<bool> HasFailuresAsync(Viewer viewer) =>
-        viewer.Administrator && (await outbox.FailingAsync(most: 1)).Count > 0;
+        viewer.Administrator && (await outbox.FailingAsync(limit: 1)).Count > 0;
 
     public async Task<IReadOnlyList<WebhookView>> FailingAsync(Viewer viewer, Language language)
     {
@@ -76,13 +76,13 @@ public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return [];
-        var known = (await outbox.ListForCaseAsync(id)).Where(message => found.Message(message.Id) is not null);
+        var known = (await outbox.ListForCaseAsync(id)).Where(message => found.FindMessage(message.Id) is not null);
         return [.. known.Select(message => ViewOf(message, found, language))];
     }
 
     private WebhookView ViewOf(Webhook message, FoundCase found, Language language)
     {
-        var step = found.Message(message.Id) is { } sent ? found.Definition.Nodes.GetValueOrDefault(sent.Step) : null;
+        var step = found.FindMessage(message.Id) is { } sent ? found.Definition.Nodes.GetValueOrDefault(sent.Step) : null;
         return new(message, connections.NameOf(message.Connection), found.State.Number, step?.Label.In(language) ?? "");
     }
 }

@@ -56,7 +56,7 @@ public sealed class WebhookSender(
                     CancellationToken.None
                 )
             )
-                await outbox.RecordFailureAsync(message.Id, OutboxRetry.SetAside, OutboxRetry.WhileSetAside);
+                await outbox.RecordFailureAsync(message.Id, OutboxRetry.SetAsideAnswer, OutboxRetry.PauseWhileSetAside);
             if (fault is null)
                 continue;
             log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);
@@ -73,7 +73,7 @@ public sealed class WebhookSender(
     /// </summary>
     private static TimeSpan? PauseAfter(Fault fault, int attempts)
     {
-        if (!fault.IsTransient || OutboxRetry.After(attempts) is not { } backoff)
+        if (!fault.IsTransient || OutboxRetry.PauseAfter(attempts) is not { } backoff)
             return null;
         return TimeSpan.FromTicks(Math.Clamp(fault.RetryAfter.Ticks, backoff.Ticks, MaxPause.Ticks));
     }
@@ -82,7 +82,7 @@ public sealed class WebhookSender(
     {
         var found = await cases.FindAsync(ReadScope.ForSystem, message.Id.Case);
         if (
-            found?.Message(message.Id) is not { } sent
+            found?.FindMessage(message.Id) is not { } sent
             || sent.IsOver(found.State)
             || found.State.Outcome == CaseEnds.Discarded
         )
@@ -97,7 +97,7 @@ public sealed class WebhookSender(
 
         var fault = await PostAsync(target, message.Id, BodyOf(message, sent, found.State));
         if (fault is null)
-            await outbox.DeliveredAsync(message.Id);
+            await outbox.MarkDeliveredAsync(message.Id);
         return fault;
     }
 

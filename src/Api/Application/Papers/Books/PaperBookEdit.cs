@@ -44,17 +44,17 @@ internal sealed class PaperBookEdit(
         int entry
     )
     {
-        var open = (
+        var openBook = (
             await PaperBookStore.CurrentBookAsync(session.ReadAsync, place.Issuer, place.Series, today, term)
         ).Book;
-        var book = place.Book is { } begins ? open with { Begins = begins } : open;
+        var book = place.Book is { } begins ? openBook with { Begins = begins } : openBook;
         return new(
             session,
             await PaperLedgerStore.ReadAsync(session.ReadAsync, book),
             term,
             today,
             entry,
-            book == open
+            book == openBook
         );
     }
 
@@ -70,16 +70,16 @@ internal sealed class PaperBookEdit(
             : null;
 
     /// <summary>Finds another paper of the issuer by its full number, in the current book of that number's series.</summary>
-    public async Task<PaperRow?> FindByFullNumberAsync(string written)
+    public async Task<PaperRow?> FindByFullNumberAsync(string fullNumber)
     {
-        var series = written.SkipWhile(char.IsAsciiDigit).SkipWhile(letter => letter is '-' or ' ').ToArray()
+        var series = fullNumber.SkipWhile(char.IsAsciiDigit).SkipWhile(letter => letter is '-' or ' ').ToArray()
             is { Length: > 0 } rest
             ? new string(rest)
             : ledger.Book.Series;
         var book = series == ledger.Book.Series ? ledger.Book : await BookOnAsync(series, today);
         var otherLedger = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
         return
-            BookNumber.Read(written, series) is [var number]
+            BookNumber.Read(fullNumber, series) is [var number]
             && otherLedger.Find(number) is { State: PaperState.Issued or PaperState.Outside, Of: not null } found
             ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number)
             : null;
@@ -89,17 +89,17 @@ internal sealed class PaperBookEdit(
     /// After a restore, a book gives no number until somebody confirms its last issued number. Returns that refusal, or
     /// null if no confirmation is needed.
     /// </summary>
-    public Task<Refusal?> UnconfirmedAsync() => UnconfirmedBooks.RefusalOfAsync(session.ReadAsync, ledger.Book);
+    public Task<Refusal?> CheckLastNumberConfirmedAsync() => UnconfirmedBooks.RefusalOfAsync(session.ReadAsync, ledger.Book);
 
     public void Add(IEnumerable<Call> more) => calls.AddRange(more);
 
     public void Audit(AuditAct act, IReadOnlyCollection<BookNumber> numbers, string? detail, string? reason)
     {
         AffectedNumbers.AddRange(numbers.Select(number => number.Format(ledger.Book.Series)));
-        var all = numbers.All(number => number.Letter.Length == 0)
-            ? NumberRange.Written(NumberRange.List(numbers.Select(number => number.Serial)))
+        var numbersText = numbers.All(number => number.Letter.Length == 0)
+            ? NumberRange.Written(NumberRange.FromSerials(numbers.Select(number => number.Serial)))
             : string.Join(", ", AffectedNumbers);
-        audit = (act, numbers.Count == 1 ? AffectedNumbers[0] : $"{all} ({ledger.Book.Series})", detail, reason);
+        audit = (act, numbers.Count == 1 ? AffectedNumbers[0] : $"{numbersText} ({ledger.Book.Series})", detail, reason);
     }
 
     public void Audit(AuditAct act, string number, string? detail, string? reason)
@@ -108,10 +108,10 @@ internal sealed class PaperBookEdit(
         audit = (act, AffectedNumbers[^1], detail, reason);
     }
 
-    public async Task<Call[]> CallsAsync(Instant at, Viewer by, Idempotency? idempotency) =>
+    public async Task<Call[]> BuildCallsAsync(Instant at, Viewer by, Idempotency? idempotency) =>
         [
             .. calls,
-            await AuditLog.AddingAsync(
+            await AuditLog.BuildAddCallsAsync(
                 session,
                 at,
                 by.Person,

@@ -97,7 +97,7 @@ public sealed partial class PaperCommands(
         if (note.Validate(book.Today) is { } invalid)
             return invalid;
         var state = note.NewState!.Value;
-        if (book.Ledger.Notes(numbers, state, note.IsSure) is { } refusal)
+        if (book.Ledger.CheckCanRecord(numbers, state, note.IsSure) is { } refusal)
             return refusal;
         var day = state == PaperState.Outside ? note.Date!.Value : book.Today;
         if (state == PaperState.Outside && await book.BookOnAsync(book.Ledger.Book.Series, day) != book.Ledger.Book)
@@ -119,9 +119,9 @@ public sealed partial class PaperCommands(
                 KeptAt = Tidy(note.KeptAt),
                 Remark = Tidy(note.Remark),
             };
-            book.Add(PaperLedgerStore.Recording(row));
+            book.Add(PaperLedgerStore.BuildRecordCalls(row));
             var booked = new BookedNumber(row.Number, row.Serial, state, day, new(""));
-            if (book.Ledger.OutOfOrder(booked) is { } warning)
+            if (book.Ledger.FindDateOrderWarning(booked) is { } warning)
                 book.Warnings.Add(warning);
         }
         book.Audit(
@@ -147,7 +147,7 @@ public sealed partial class PaperCommands(
                 return invalid;
             if (book.Ledger.Shut is { } bookClosed)
                 return bookClosed;
-            if (await book.UnconfirmedAsync() is { } unconfirmed)
+            if (await book.CheckLastNumberConfirmedAsync() is { } unconfirmed)
                 return unconfirmed;
             var current = referenceData.Current;
             var number = new BookNumber(book.Ledger.Next);
@@ -163,7 +163,7 @@ public sealed partial class PaperCommands(
                 Remark = Tidy(reason),
                 HeldUntil = until,
             };
-            book.Add(PaperLedgerStore.Recording(row));
+            book.Add(PaperLedgerStore.BuildRecordCalls(row));
             book.Audit(PaperAuditActs.Held, [number], $"Đến hết ngày {until.Print()}", reason);
             return null;
         });
@@ -190,7 +190,7 @@ public sealed partial class PaperCommands(
         if (
             line is { State: PaperState.Issued }
             && await queries.FindBookAsync(viewer, query) is { } chosen
-            && await PaperLedgerStore.FindAsync(Read, chosen, number) is { CaseId: { } @case } issued
+            && await PaperLedgerStore.FindAsync(ReadAsync, chosen, number) is { CaseId: { } @case } issued
         )
         {
             var result = await cases.RunAsync(
@@ -213,7 +213,7 @@ public sealed partial class PaperCommands(
 
     /// <summary>Whether the paper's case would let the viewer cancel it. True if no case issued that number.</summary>
     public async Task<bool> MayCancelAsync(Viewer viewer, PaperPlace place, string number) =>
-        await PaperLedgerStore.FindAsync(Read, new(place.Issuer, place.Series, place.Book ?? 0), number)
+        await PaperLedgerStore.FindAsync(ReadAsync, new(place.Issuer, place.Series, place.Book ?? 0), number)
             is not { CaseId: { } @case } issued
         || await cases.CheckAsync(
             viewer,
@@ -236,7 +236,7 @@ public sealed partial class PaperCommands(
             if (string.IsNullOrWhiteSpace(correction.Reason))
                 return Remarks.NoReason;
             if (
-                TooLong(
+                CheckLengths(
                     ("about", correction.About),
                     ("recipients", correction.Recipients),
                     ("keptAt", correction.KeptAt),
@@ -273,12 +273,12 @@ public sealed partial class PaperCommands(
         });
 
     /// <summary>Records that another paper revokes this one. Each of the two lines then refers to the other.</summary>
-    /// <param name="by">number of the other paper, as it is printed</param>
+    /// <param name="revokingNumber">number of the other paper, as it is printed</param>
     public Task<Result<PaperActAnswer>> RevokeAsync(
         Viewer viewer,
         PaperPlace place,
         string number,
-        string? by,
+        string? revokingNumber,
         Idempotency? idempotency = null
     ) => WriteAsync(viewer, place, number, idempotency, async book =>
         {
@@ -289,7 +289,7 @@ public sealed partial class PaperCommands(
                 is not (PaperState.Issued or PaperState.Outside)
             )
                 return Refusal.AlreadyDone;
-            if (await book.FindByFullNumberAsync(by?.Trim() ?? "") is not { } other || other == row)
+            if (await book.FindByFullNumberAsync(revokingNumber?.Trim() ?? "") is not { } other || other == row)
                 return Refusal.Invalid(
                     "by",
                     "Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.",
@@ -298,8 +298,8 @@ public sealed partial class PaperCommands(
             var revoked = PaperNumbers.FormatInFull(row.Number, row.Series);
             var revoking = PaperNumbers.FormatInFull(other.Number, other.Series);
             book.Add([
-                PaperLedgerStore.Changing(row with { RevokedBy = revoking, Entry = book.Entry }),
-                PaperLedgerStore.Changing(other with { Revokes = revoked, Entry = book.Entry }),
+                PaperLedgerStore.BuildUpdateCall(row with { RevokedBy = revoking, Entry = book.Entry }),
+                PaperLedgerStore.BuildUpdateCall(other with { Revokes = revoked, Entry = book.Entry }),
             ]);
             book.Audit(PaperAuditActs.Revoked, row.Number, $"Bãi bỏ bằng {revoking}", null);
             return null;
@@ -329,7 +329,7 @@ public sealed partial class PaperCommands(
                     "Dòng này phải giữ trong sổ. Đề nghị sửa hoặc hủy số.",
                     "This entry cannot be removed from the register. Correct it, or cancel the number."
                 );
-            book.Add([PaperLedgerStore.Dropping(row)]);
+            book.Add([PaperLedgerStore.BuildDropCall(row)]);
             book.Audit(
                 PaperAuditActs.Dropped,
                 row.Number,
@@ -361,7 +361,7 @@ public sealed partial class PaperCommands(
                 );
             if (file is null || await files.FindAsync(viewer, file) is not { } scan)
                 return Refusal.Invalid("file", "Đề nghị chọn tệp bản chụp.", "Choose the scanned file.");
-            book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
+            book.Add([PaperLedgerStore.BuildAttachCall(row, scan.Id, book.Entry)]);
             book.Audit(PaperAuditActs.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
             return null;
         });
@@ -369,11 +369,11 @@ public sealed partial class PaperCommands(
     public Task<Result<PaperActAnswer>> CloseAsync(Viewer viewer, PaperPlace place, Idempotency? idempotency = null) =>
         WriteAsync(viewer, place, null, idempotency, async book =>
         {
-            if (book.Ledger.Closes(book.Today, book.IsOpen) is { } refusal)
+            if (book.Ledger.CheckCanClose(book.Today, book.IsOpen) is { } refusal)
                 return refusal;
-            book.Add([PaperLedgerStore.Closing(book.Ledger.Book, clock.Now, viewer.Name)]);
+            book.Add([PaperLedgerStore.BuildCloseCall(book.Ledger.Book, clock.Now, viewer.Name)]);
             var name = await queries.NameAsync(book.Ledger.Book, Language.Vietnamese);
-            book.Audit(PaperAuditActs.BookClosed, name, book.Ledger.InAll().Vi, null);
+            book.Audit(PaperAuditActs.BookClosed, name, book.Ledger.Summarize().Vi, null);
             return null;
         });
 
@@ -393,17 +393,17 @@ public sealed partial class PaperCommands(
     /// <summary>Reserves the numbers that the restored book lacks, so that no new paper gets them.</summary>
     private static async Task<Refusal?> ConfirmLastAsync(PaperBookEdit book, PaperPlace place, string typed)
     {
-        if (await book.UnconfirmedAsync() is null)
+        if (await book.CheckLastNumberConfirmedAsync() is null)
             return Refusal.AlreadyDone;
-        var known = book.Ledger.Last;
+        var lastInBook = book.Ledger.Last;
         var last = typed.Trim() is "0" or "00" ? 0 : SerialIn(typed);
-        if (last < known || last > known + MaxLostNumbers)
+        if (last < lastInBook || last > lastInBook + MaxLostNumbers)
             return Refusal.Invalid(
                 "numbers",
-                $"Đề nghị ghi số cuối đã cấp, từ {known} đến {known + MaxLostNumbers}.",
-                $"Enter the last number that was issued, between {known} and {known + MaxLostNumbers}."
+                $"Đề nghị ghi số cuối đã cấp, từ {lastInBook} đến {lastInBook + MaxLostNumbers}.",
+                $"Enter the last number that was issued, between {lastInBook} and {lastInBook + MaxLostNumbers}."
             );
-        for (var serial = known + 1; serial <= last; serial++)
+        for (var serial = lastInBook + 1; serial <= last; serial++)
         {
             var row = NewRow(book, place, new(serial)) with
             {
@@ -412,10 +412,10 @@ public sealed partial class PaperCommands(
                 Remark = UnconfirmedBooks.Remark,
                 HeldUntil = book.Today,
             };
-            book.Add(PaperLedgerStore.Recording(row));
+            book.Add(PaperLedgerStore.BuildRecordCalls(row));
         }
-        book.Add([UnconfirmedBooks.Confirming(book.Ledger.Book)]);
-        book.Audit(PaperAuditActs.LastConfirmed, PaperNumbers.Written(last, place.Series), null, null);
+        book.Add([UnconfirmedBooks.BuildConfirmCall(book.Ledger.Book)]);
+        book.Audit(PaperAuditActs.LastConfirmed, PaperNumbers.Format(last, place.Series), null, null);
         return null;
 
         int SerialIn(string number) =>
@@ -425,11 +425,11 @@ public sealed partial class PaperCommands(
     private static Refusal? SetStartingNumber(PaperBookEdit book, ImmutableArray<BookNumber> numbers)
     {
         if (numbers.IsDefaultOrEmpty)
-            return book.Ledger.Notes(numbers, PaperState.Unused, isSure: true);
+            return book.Ledger.CheckCanRecord(numbers, PaperState.Unused, isConfirmed: true);
         var last = numbers.Max(number => number.Serial);
-        if (book.Ledger.BeginsAfter(last) is { } refusal)
+        if (book.Ledger.CheckCanBeginAfter(last) is { } refusal)
             return refusal;
-        book.Add([PaperBookStore.Setting(book.Ledger.Book, last)]);
+        book.Add([PaperBookStore.BuildSetLastNumberCall(book.Ledger.Book, last)]);
         book.Audit(PaperAuditActs.BookBegun, numbers, null, null);
         return null;
     }
@@ -451,7 +451,7 @@ public sealed partial class PaperCommands(
                 return bookClosed;
             var changed = change(book, row);
             if (!changed.IsRefused)
-                book.Add([PaperLedgerStore.Changing(changed.Value with { Entry = book.Entry })]);
+                book.Add([PaperLedgerStore.BuildUpdateCall(changed.Value with { Entry = book.Entry })]);
             return changed.Refusal;
         });
 
@@ -499,11 +499,11 @@ public sealed partial class PaperCommands(
         var entry = await AuditLog.LockAsync(session);
         if (idempotency is not null)
         {
-            bool? same = null;
+            bool? hasSameBody = null;
             await session.ReadAsync(
-                AuditLog.ReadingEarlierRequest(idempotency, (hash, _, _) => same = hash == idempotency.BodyHash)
+                AuditLog.BuildEarlierRequestQuery(idempotency, (hash, _, _) => hasSameBody = hash == idempotency.BodyHash)
             );
-            if (same is { } repeats)
+            if (hasSameBody is { } repeats)
                 return repeats ? new PaperActAnswer([], [], Repeated: true) : Idempotency.KeyReused;
         }
         var book = await PaperBookEdit.ReadAsync(
@@ -515,11 +515,11 @@ public sealed partial class PaperCommands(
         );
         if (await act(book) is { } refusal)
             return refusal;
-        await session.CommitAsync(await book.CallsAsync(clock.Now, viewer, idempotency));
+        await session.CommitAsync(await book.BuildCallsAsync(clock.Now, viewer, idempotency));
         return new PaperActAnswer([.. book.AffectedNumbers], [.. book.Warnings.Select(warning => warning.Vi)]);
     }
 
-    private Task Read(Query[] read) => database.ReadAsync(default, read);
+    private Task ReadAsync(Query[] reads) => database.ReadAsync(default, reads);
 
     [GeneratedRegex(@"^\p{L}{1,6}(/[\p{L}\d.-]{1,12})?$", RegexOptions.CultureInvariant)]
     private static partial Regex SeriesPattern();

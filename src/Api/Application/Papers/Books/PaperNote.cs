@@ -64,7 +64,7 @@ public sealed record PaperNote(
         if (NewState == PaperState.Cancelled && string.IsNullOrWhiteSpace(Remark))
             errors = errors.Add("remark", [Refusal.ReasonMissing.Sentence]);
         return errors.IsEmpty
-            ? PaperLineInput.TooLong(
+            ? PaperLineInput.CheckLengths(
                 ("kind", Kind),
                 ("about", About),
                 ("signer", Signer),
@@ -86,7 +86,7 @@ internal static class PaperLineInput
 {
     private const int MaxTextLength = 500;
 
-    public static Refusal? TooLong(params (string Path, string? Text)[] typed) =>
+    public static Refusal? CheckLengths(params (string Path, string? Text)[] typed) =>
         typed.FirstOrDefault(entry => entry.Text?.Length > MaxTextLength) is { Path: { } path }
             ? Refusal.ForField(
                 path,

@@ -54,7 +54,7 @@ public sealed class PaperRegisterQueries(
         var own = viewer.OwnIssuers();
         var cells = viewer.CellsOf(directory).Except(own).ToArray();
         var numbered = cells.Length == 0 ? [] : await lines.IssuersAsync(cells, cancel);
-        return [.. own.Concat(cells.Where(numbered.Contains)).Select(id => Issuer(id, language))];
+        return [.. own.Concat(cells.Where(numbered.Contains)).Select(id => IssuerViewOf(id, language))];
     }
 
     /// <summary>
@@ -109,12 +109,12 @@ public sealed class PaperRegisterQueries(
         ];
 
     /// <summary>Whether a restore has marked the books as needing a confirmation of their last numbers.</summary>
-    public Task<bool> AsksLastNumbersAsync() => UnconfirmedBooks.WereAskedAsync(Read);
+    public Task<bool> AsksLastNumbersAsync() => UnconfirmedBooks.WereAskedAsync(ReadAsync);
 
     /// <summary>
     /// Of the shown book and the issuer's open books, returns those whose last number still needs to be confirmed.
     /// </summary>
-    public async Task<IReadOnlyList<PaperBook>> UnconfirmedAsync(PaperBook shown)
+    public async Task<IReadOnlyList<PaperBook>> UnconfirmedBooksAsync(PaperBook shown)
     {
         if (!await AsksLastNumbersAsync())
             return [];
@@ -123,12 +123,12 @@ public sealed class PaperRegisterQueries(
             books.Add(await CurrentBookAsync(shown.Issuer, series));
         List<PaperBook> waiting = [];
         foreach (var book in books.Distinct())
-            if (await UnconfirmedBooks.ContainsAsync(Read, book))
+            if (await UnconfirmedBooks.IsUnconfirmedAsync(ReadAsync, book))
                 waiting.Add(book);
         return waiting;
     }
 
-    private Task Read(Query[] queries) => database.ReadAsync(default, queries);
+    private Task ReadAsync(Query[] queries) => database.ReadAsync(default, queries);
 
     private IEnumerable<string> DefinedSeries(OrganisationId issuer) =>
         bookCommands.SeriesOf(issuer).Select(series => series.Key);
@@ -145,23 +145,23 @@ public sealed class PaperRegisterQueries(
     {
         if (await FindBookAsync(viewer, query, cancel) is not { } book)
             return null;
-        await summaries.WriteAsync(book, whole: !FilterOf(query).IsAny || cursor is not null, cancel);
+        await summaries.WriteAsync(book, wholeBook: !FilterOf(query).IsAny || cursor is not null, cancel);
         var ledger = await LedgerAsync(book, cancel);
         var (found, more) = await lines.PageAsync(viewer.ForReads(), book, FilterOf(query), cursor, size, cancel);
         var terms = await TermsAsync(book.Issuer, cancel);
         return new(
-            Issuer(book.Issuer, language),
+            IssuerViewOf(book.Issuer, language),
             new(
                 book.Series,
                 book.Begins,
                 NameOf(book, terms, language),
                 book == await CurrentBookAsync(book.Issuer, book.Series, cancel)
             ),
-            PaperNumbers.Written(ledger.Next, book.Series),
+            PaperNumbers.Format(ledger.Next, book.Series),
             [.. ledger.Gaps(viewer.Today).Select(gap => gap.ToString())],
-            ledger.InAll().In(language),
+            ledger.Summarize().In(language),
             ledger.ClosedOn,
-            [.. found.Select(line => View(line, ledger, viewer.Today, language))],
+            [.. found.Select(line => ViewOf(line, ledger, viewer.Today, language))],
             more
         );
     }
@@ -177,10 +177,10 @@ public sealed class PaperRegisterQueries(
     {
         if (await FindBookAsync(viewer, query, cancel) is not { } book)
             yield break;
-        await summaries.WriteAsync(book, whole: true, cancel);
+        await summaries.WriteAsync(book, wholeBook: true, cancel);
         var ledger = await LedgerAsync(book, cancel);
         await foreach (var line in lines.AllAsync(viewer.ForReads(), book, FilterOf(query), descending, cancel))
-            yield return View(line, ledger, viewer.Today, language);
+            yield return ViewOf(line, ledger, viewer.Today, language);
     }
 
     /// <summary>Returns one number with its history; null if it does not exist or the viewer may not see it.</summary>
@@ -200,7 +200,7 @@ public sealed class PaperRegisterQueries(
         var entries = line.IsRestricted
             ? []
             : await users.PaperActsAsync(book.Issuer, PaperNumbers.FormatInFull(number, book.Series), cancel);
-        var view = View(line, await LedgerAsync(book, cancel), viewer.Today, language);
+        var view = ViewOf(line, await LedgerAsync(book, cancel), viewer.Today, language);
         return (
             view with
             {
@@ -239,7 +239,7 @@ public sealed class PaperRegisterQueries(
     }
 
     private static string ScanAddress(PaperRow row) =>
-        Addresses.With(
+        Addresses.WithQuery(
             "/papers/scan",
             ("organisation", row.Issuer.ToString()),
             ("series", row.Series),
@@ -257,7 +257,7 @@ public sealed class PaperRegisterQueries(
         await FindBookAsync(viewer, query, cancel) is { } book
         && await lines.FindAsync(viewer.ForReads(), book, number, cancel)
             is { IsRestricted: false, Row: { CaseId: null, File: { } file } }
-            ? await files.OfRegisterAsync(file, cancel)
+            ? await files.FindRegisterFileAsync(file, cancel)
             : null;
 
     /// <summary>Returns the requested book, if the viewer manages it.</summary>
@@ -299,7 +299,7 @@ public sealed class PaperRegisterQueries(
     private Task<PaperLedger> LedgerAsync(PaperBook book, CancellationToken cancel) =>
         PaperLedgerStore.ReadAsync(queries => database.ReadAsync(cancel, queries), book);
 
-    private PaperIssuerView Issuer(OrganisationId id, Language language) =>
+    private PaperIssuerView IssuerViewOf(OrganisationId id, Language language) =>
         new(
             id.Value,
             language == Language.English
@@ -312,7 +312,7 @@ public sealed class PaperRegisterQueries(
     {
         var terms = await lines.TermsAsync(issuer, cancel);
         if (referenceData.Current.Directory.Get(issuer).Term is { } term)
-            terms[PaperBook.ForTerm(term.From)] = term.Name;
+            terms[PaperBook.BeginsForTerm(term.From)] = term.Name;
         return terms;
     }
 
@@ -320,9 +320,9 @@ public sealed class PaperRegisterQueries(
         NameOf(book, await TermsAsync(book.Issuer), language);
 
     private static string NameOf(PaperBook book, Dictionary<int, string> terms, Language language) =>
-        $"{(book.Series.Length > 0 ? $"{book.Series}, " : "")}{TimeOf(book, terms).In(language)}";
+        $"{(book.Series.Length > 0 ? $"{book.Series}, " : "")}{PeriodOf(book, terms).In(language)}";
 
-    private static Text TimeOf(PaperBook book, Dictionary<int, string> terms) =>
+    private static Text PeriodOf(PaperBook book, Dictionary<int, string> terms) =>
         book switch
         {
             { IsOfTerm: false } => new($"năm {book.Begins}", $"year {book.Begins}"),
@@ -340,7 +340,7 @@ public sealed class PaperRegisterQueries(
     public static PaperFilter FilterOf(PaperQuery query) =>
         new(QueryValues.OneOf<PaperState>("state", query.State), query.Q, query.From, query.To);
 
-    private static PaperLineView View(BookLine line, PaperLedger ledger, DateOnly today, Language language)
+    private static PaperLineView ViewOf(BookLine line, PaperLedger ledger, DateOnly today, Language language)
     {
         var row = line.Row;
         var written = PaperNumbers.FormatInFull(line.Row.Number, line.Row.Series);
@@ -350,7 +350,7 @@ public sealed class PaperRegisterQueries(
                 written,
                 Date: null,
                 Kind: null,
-                About: PaperBookCommands.Restricted.In(language),
+                About: PaperBookCommands.RestrictedPaperName.In(language),
                 Signer: null,
                 Recipients: null,
                 Case: null,
@@ -405,6 +405,6 @@ public sealed class PaperRegisterQueries(
                 $"Reserved until {until.Print()}."
             ),
             { Revokes: { } other } => new($"Bãi bỏ văn bản số {other}.", $"Revokes {other}."),
-            var row => ledger.Line(row.Number) is { } booked ? ledger.OutOfOrder(booked) : null,
+            var row => ledger.FindExact(row.Number) is { } booked ? ledger.FindDateOrderWarning(booked) : null,
         };
 }

@@ -26,17 +26,17 @@ public sealed class PaperSummaries(
     /// <summary>The size of one page, so that a reader waits only for the rows that are shown.</summary>
     private const int PageSize = 50;
 
-    /// <param name="whole">true: the whole book; false: only its latest page</param>
-    public async Task WriteAsync(PaperBook book, bool whole = false, CancellationToken cancel = default)
+    /// <param name="wholeBook">true: the whole book; false: only its latest page</param>
+    public async Task WriteAsync(PaperBook book, bool wholeBook = false, CancellationToken cancel = default)
     {
-        for (var below = int.MaxValue; ; )
+        for (var belowSerial = int.MaxValue; ; )
         {
-            var unsummarised = await lines.UnsummarisedAsync(book, below, PageSize, cancel);
+            var unsummarised = await lines.UnsummarisedAsync(book, belowSerial, PageSize, cancel);
             if (unsummarised.Count > 0)
                 await WriteAsync(unsummarised, cancel);
-            if (!whole || unsummarised.Count < PageSize)
+            if (!wholeBook || unsummarised.Count < PageSize)
                 return;
-            below = unsummarised[^1].Serial;
+            belowSerial = unsummarised[^1].Serial;
         }
     }
 
@@ -54,7 +54,7 @@ public sealed class PaperSummaries(
         var calls = new List<Call>();
         foreach (var paper in unsummarised)
             if (await ReadAsync(provinceReader, paper, cancel) is { } row)
-                calls.Add(PaperLedgerStore.Describing(row));
+                calls.Add(PaperLedgerStore.BuildDescribeCall(row));
         if (calls.Count > 0)
             await database.WriteAsync(calls, cancel);
     }
@@ -98,7 +98,7 @@ public sealed class PaperSummaries(
     /// <summary>Appends the subject's name, so that many similar decisions (such as admissions) can be distinguished.</summary>
     private static string AboutOf(string about, CasePaper paper, CaseState state)
     {
-        var name = PersonNames.Written(state.Name);
+        var name = PersonNames.FixCapitalisation(state.Name);
         return paper.Definition.List || about.Contains(name, StringComparison.OrdinalIgnoreCase)
             ? about
             : $"{about}: {name}";

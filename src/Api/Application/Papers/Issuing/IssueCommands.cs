@@ -9,14 +9,14 @@ namespace Procedures.Api.Application.Papers.Issuing;
 /// <summary>Issues many papers in one transaction, so that the numbers of each book follow each other.</summary>
 [Singleton]
 public sealed class IssueCommands(
-    WaitingDocuments waiting,
+    WaitingDocuments waitingDocuments,
     WorkGuards guards,
     SigningStore signing,
     CaseRunner runner,
     ViewContexts views
 )
 {
-    private static readonly Refusal IsList = new(
+    private static readonly Refusal PaperIsList = new(
         "paper-is-list",
         "Văn bản kèm danh sách được ban hành trên phiếu chung.",
         "A paper that includes a list must be issued from its shared sheet."
@@ -38,7 +38,7 @@ public sealed class IssueCommands(
     /// <returns>null if all papers were issued; otherwise the refusal, and none was issued</returns>
     public async Task<Refusal?> IssueAsync(Viewer viewer, IReadOnlyList<string?> items, DateOnly date)
     {
-        var documents = await waiting.PickAsync(viewer, items);
+        var documents = await waitingDocuments.PickAsync(viewer, items);
         if (documents.IsRefused)
             return documents.Refusal;
 
@@ -46,7 +46,7 @@ public sealed class IssueCommands(
         var commands = new List<(CaseId, Command)>();
         foreach (var document in documents.Value)
         {
-            var ready = document.Sheet is null ? await waiting.TryAsync(viewer, document.Keys[0], date) : IsList;
+            var ready = document.Sheet is null ? await waitingDocuments.DryRunAsync(viewer, document.Keys[0], date) : PaperIsList;
             if (ready.IsRefused)
                 obstacles.Add(document, ready.Refusal);
             else if (await CheckAsync(viewer, ready.Value, date) is { } refusal)

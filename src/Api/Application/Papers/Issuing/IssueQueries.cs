@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Papers.Issuing;
 /// <summary>Reads a clerk's papers before and after they are issued together.</summary>
 [Singleton]
 public sealed class IssueQueries(
-    WaitingDocuments waiting,
+    WaitingDocuments waitingDocuments,
     ApprovalQueries approvals,
     CaseStore cases,
     StepPreviews previews,
@@ -24,19 +24,19 @@ public sealed class IssueQueries(
 {
     private const string FileTitle = "Văn bản đã ban hành";
 
-    /// <param name="only">ids of cases, in the order wanted; if empty, all papers that are assigned to the
+    /// <param name="caseIds">ids of cases, in the order wanted; if empty, all papers that are assigned to the
     /// viewer</param>
-    public async Task<WaitingPapersView> WaitingAsync(Viewer viewer, IReadOnlyList<Guid> only, Language language)
+    public async Task<WaitingPapersView> WaitingAsync(Viewer viewer, IReadOnlyList<Guid> caseIds, Language language)
     {
-        var held = await waiting.AssignedToAsync(viewer);
-        var wanted = only.Count == 0 ? held : [.. only.SelectMany(OfCase).Distinct()];
+        var assigned = await waitingDocuments.AssignedToAsync(viewer);
+        var wanted = caseIds.Count == 0 ? assigned : [.. caseIds.SelectMany(DocumentsOfCase).Distinct()];
         var lines = new List<WaitingPaperView>();
         foreach (var document in wanted.Take(PickedItems.MaxCount))
             lines.Add(await LineAsync(viewer, document, language));
         return new(lines, wanted.Count - lines.Count);
 
-        IEnumerable<WaitingDocument> OfCase(Guid id) =>
-            held.Where(document => document.Keys.Any(key => key.Case.Value == id));
+        IEnumerable<WaitingDocument> DocumentsOfCase(Guid id) =>
+            assigned.Where(document => document.Keys.Any(key => key.Case.Value == id));
     }
 
     /// <summary>The papers that these tasks have issued, as far as the viewer may see them.</summary>
@@ -84,7 +84,7 @@ public sealed class IssueQueries(
 
     private async Task<WaitingPaperView> LineAsync(Viewer viewer, WaitingDocument document, Language language)
     {
-        var (ready, refusal) = await waiting.TryAsync(viewer, document.Keys[0]);
+        var (ready, refusal) = await waitingDocuments.DryRunAsync(viewer, document.Keys[0]);
         var preview = ready is null ? StepPreview.Empty : await previews.PreviewAsync(viewer, ready, language);
         return new(document.Keys[0].ToString(), document.Work[0].Number, document.Name.In(language), document.Subject)
         {

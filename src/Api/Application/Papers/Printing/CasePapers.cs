@@ -58,7 +58,7 @@ public sealed record CasePaper(
 
     /// <summary>Whether this is that numbered paper, and not a correction with the same number from another book.</summary>
     internal bool Is(IssuedPaper issued) =>
-        Correction is null && Number is not null && issued.Is(Definition.Code, Number, Date);
+        Correction is null && Number is not null && issued.Matches(Definition.Code, Number, Date);
 }
 
 /// <summary>What a correcting paper is about: a corrected step or person, or an issued paper's wording.</summary>
@@ -80,7 +80,7 @@ public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorre
 /// <summary>Finds the papers in a case's history, in the order in which they were made.</summary>
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)
 {
-    private readonly ItemCorrections items = new();
+    private readonly ItemCorrections itemCorrections = new();
     private ImmutableList<CasePaper> papers = [];
     private OrganisationId caseOrganisation;
 
@@ -91,8 +91,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         IEnumerable<CaseEntry> entries,
         Definition definition,
         ViewContext context,
-        int? sketched = null
-    ) => new CasePapers(definition, context.Organisations, context.Competence) { SketchEntry = sketched }.Read(entries);
+        int? sketchEntry = null
+    ) => new CasePapers(definition, context.Organisations, context.Competence) { SketchEntry = sketchEntry }.Read(entries);
 
     private ImmutableList<CasePaper> Read(IEnumerable<CaseEntry> entries)
     {
@@ -142,8 +142,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         break;
                     case StepCorrected corrected:
                         ApplyCorrectedDate(corrected);
-                        if (items.Read(corrected) is { } stated && MinutesOf(stated) is { } minutes)
-                            AddSheet(entry, minutes, stated);
+                        if (itemCorrections.Read(corrected) is { } stated && MinutesOf(stated) is { } minutes)
+                            AddCorrectionSheet(entry, minutes, stated);
                         break;
                     case PaperIssued { IsOutside: false, Paper: var paper } issued
                         when DefinitionOf(paper) is { } defined:
@@ -249,7 +249,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     /// One action adds one correction sheet to the minutes, even if it corrects both the meeting and the results of its
     /// votes.
     /// </summary>
-    private void AddSheet(CaseEntry entry, CasePaper minutes, StepCorrected corrected)
+    private void AddCorrectionSheet(CaseEntry entry, CasePaper minutes, StepCorrected corrected)
     {
         var last = papers.FindLastIndex(paper => paper.Correction?.Original.Id == minutes.Id);
         var previous = last < 0 ? null : papers[last].Correction;
@@ -322,11 +322,11 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         OrganisationId? PlaceOf(string place) =>
             place switch
             {
-                Places.Decider => handler ?? ByTable()?.Decider,
-                Places.Proposer => handler ?? ByTable()?.Proposer,
+                Places.Decider => handler ?? FindCompetence()?.Decider,
+                Places.Proposer => handler ?? FindCompetence()?.Proposer,
                 _ => organisations.Place(place, caseOrganisation, on),
             };
 
-        Competence? ByTable() => competence.Find(definition.Matter, caseOrganisation, on, organisations);
+        Competence? FindCompetence() => competence.Find(definition.Matter, caseOrganisation, on, organisations);
     }
 }

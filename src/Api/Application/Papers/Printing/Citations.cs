@@ -16,11 +16,11 @@ public sealed partial class Citations(RuleBook rules)
         var texts = NextText()
             .Split(Remark().Replace(basis, ""))
             .Select(text => DashedDate().Replace(text, WithSlashes));
-        return on is { } day ? texts.Select(text => InForce(text, day)).Where(text => !IsDatedAfter(text, day)) : texts;
+        return on is { } day ? texts.Select(text => CitationInForce(text, day)).Where(text => !IsDatedAfter(text, day)) : texts;
     }
 
     /// <summary>Joins citations so that each text appears once, with all its articles.</summary>
-    public static List<string> Joined(IEnumerable<string> cited) =>
+    public static List<string> Join(IEnumerable<string> cited) =>
         [
             .. from citation in cited.Distinct()
             let articles = Articles().Match(citation).Value
@@ -32,9 +32,9 @@ public sealed partial class Citations(RuleBook rules)
     /// Returns the generation that is in force on the day. A different generation numbers its articles differently, so it is cited as a
     /// whole.
     /// </summary>
-    private string InForce(string text, DateOnly day)
+    private string CitationInForce(string text, DateOnly day)
     {
-        var inForce = rules.Regulations.InForce(IsNamed, day);
+        var inForce = rules.Regulations.FindInForce(IsNamed, day);
         return inForce is null || IsNamed(inForce)
             ? text
             : $"{inForce.Type} {NumberAndDate(inForce)} của {inForce.Issuer}";
@@ -47,7 +47,7 @@ public sealed partial class Citations(RuleBook rules)
 
     private static bool IsDatedAfter(string text, DateOnly day) =>
         DateOnly.TryParseExact(
-            OwnDate().Match(text).Value,
+            DateOfText().Match(text).Value,
             Dates.Pattern,
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -72,7 +72,7 @@ public sealed partial class Citations(RuleBook rules)
     private static partial Regex DashedDate();
 
     [GeneratedRegex(@"(?<=, ngày )[\d/]{10}")]
-    private static partial Regex OwnDate();
+    private static partial Regex DateOfText();
 
     [GeneratedRegex(", (điều|điểm|khoản) .*$")]
     private static partial Regex Articles();

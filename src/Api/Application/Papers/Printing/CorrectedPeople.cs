@@ -13,13 +13,13 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// birth, it reveals only a year.
 /// </summary>
 [Singleton]
-public sealed class CorrectedPeople(ListedCases listed, PersonStore register, MemberStore members, Namesakes namesakes)
+public sealed class CorrectedPeople(ListedCases listedCases, PersonStore register, MemberStore members, Namesakes namesakes)
 {
     /// <summary>Returns what differs today, for the notice on a paper that gets no correction sheet.</summary>
-    internal async Task<List<LaterCorrection>> OnAsync(PaperInCase wanted, string html, ViewContext context)
+    internal async Task<List<LaterCorrection>> FindOutdatedAsync(PaperInCase wanted, string html, ViewContext context)
     {
         var (paper, found, _) = wanted;
-        var named = await NamedAsync(paper, found, context);
+        var named = await FindNamedPeopleAsync(paper, found, context);
         var histories = await register.ChangedSinceAsync(named.Anybody, paper.MadeAt);
         var corrected = histories
             .Select(history => CorrectedDetails.Since([.. history], paper.MadeAt))
@@ -28,13 +28,13 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         if (corrected.Length == 0)
             return [];
 
-        var names = await NamesThenAsync(named, paper, found);
+        var names = await NamesAsPrintedAsync(named, paper, found);
         var text = TextOf(html);
         // the minutes of a count are printed with the right names, and their notice says what an earlier print has
         if (ListMinutes.IsListMinutes(paper, found.Definition))
             foreach (var (was, renamed, _) in corrected.Where(details => named.Chosen.Contains(details.Was.Id)))
-                if (HasWholeName(text, PersonNames.Written(renamed?.Record.Name ?? was.Name)))
-                    text += $"\n{names.GetName(was.Id, PersonNames.Written(was.Name))}.";
+                if (HasWholeName(text, PersonNames.FixCapitalisation(renamed?.Record.Name ?? was.Name)))
+                    text += $"\n{names.GetName(was.Id, PersonNames.FixCapitalisation(was.Name))}.";
         return [.. corrected.SelectMany(details => StatedIn(text, details, names, named.Subjects))];
     }
 
@@ -42,20 +42,20 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
     /// Returns what each correction in the register has changed on a paper, oldest first. A later correction starts
     /// from the words of the earlier one, and does not alter it.
     /// </summary>
-    internal async Task<List<(Instant At, FormChange Change)>> EachOnAsync(
+    internal async Task<List<(Instant At, FormChange Change)>> ListChangesAsync(
         PaperInCase wanted,
         string html,
         ViewContext context
     )
     {
         var (paper, found, _) = wanted;
-        var named = await NamedAsync(paper, found, context);
+        var named = await FindNamedPeopleAsync(paper, found, context);
         var histories = await register.ChangedSinceAsync(named.Anybody, paper.MadeAt);
         var corrected = histories.Where(history => WasCorrected(history, paper)).ToArray();
         if (corrected.Length == 0)
             return [];
 
-        var names = await NamesThenAsync(named, paper, found);
+        var names = await NamesAsPrintedAsync(named, paper, found);
         var text = TextOf(html);
         var changes = new List<(Instant At, FormChange Change)>();
         foreach (var history in corrected)
@@ -66,7 +66,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
                 FormChange[] after = details is null
                     ? []
                     : [.. StatedIn(text, details, names, named.Subjects).Select(stated => stated.Change!)];
-                changes.AddRange(Between(before, after).Select(change => (at, change)));
+                changes.AddRange(ChangesBetween(before, after).Select(change => (at, change)));
                 before = after;
             }
         }
@@ -80,7 +80,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
             return [];
         var people = new HashSet<PersonId>();
         foreach (var paper in papers)
-            people.UnionWith((await NamedAsync(paper, found, context)).Anybody);
+            people.UnionWith((await FindNamedPeopleAsync(paper, found, context)).Anybody);
         var histories = await register.ChangedSinceAsync(people, papers.Min(paper => paper.MadeAt));
         return Array.FindAll(papers, paper => histories.Any(history => WasCorrected(history, paper)));
     }
@@ -89,11 +89,11 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
     /// <param name="Anybody">also those whom a typed text or an agenda may name</param>
     private sealed record Named(HashSet<PersonId> Subjects, PersonId[] Chosen, PersonId[] Anybody);
 
-    private async Task<Named> NamedAsync(CasePaper paper, FoundCase found, ViewContext context)
+    private async Task<Named> FindNamedPeopleAsync(CasePaper paper, FoundCase found, ViewContext context)
     {
-        var state = PaperPrinter.AsOf(found.Entries, paper.Entry);
+        var state = PaperPrinter.StateAfterEntry(found.Entries, paper.Entry);
         var rows = paper.Definition.List
-            ? await listed.OnAsync(paper, state, found.Definitions, context.Viewer, context)
+            ? await listedCases.RowsOfAsync(paper, state, found.Definitions, context.Viewer, context)
             : [];
         var cases = rows.Select(row => (row.State, row.Definition)).Append((State: state, found.Definition)).ToArray();
         var subjects = cases.Select(@case => @case.State.Subject.Person).OfType<PersonId>().ToHashSet();
@@ -108,7 +108,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         return new(subjects, chosen, [.. chosen.Union(ofCell.Select(person => person.Id)).Union(onAgenda)]);
     }
 
-    private async Task<DistinctNames> NamesThenAsync(Named named, CasePaper paper, FoundCase found)
+    private async Task<DistinctNames> NamesAsPrintedAsync(Named named, CasePaper paper, FoundCase found)
     {
         var names = await members.NamesAsync(named.Chosen, paper.MadeAt);
         var cell = PaperPrinter.FirstCellOf(found);
@@ -122,7 +122,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
     /// Returns the changes from one list to the other. Both lists hold differences from the paper, so a value that a
     /// list lacks equals the value on the paper.
     /// </summary>
-    private static IEnumerable<FormChange> Between(FormChange[] before, FormChange[] after) =>
+    private static IEnumerable<FormChange> ChangesBetween(FormChange[] before, FormChange[] after) =>
         from stated in after.UnionBy(before, change => change.Label)
         let was = Array.Find(before, change => change.Label == stated.Label)?.Now ?? stated.Was
         let now = Array.Find(after, change => change.Label == stated.Label)?.Now ?? stated.Was
@@ -142,13 +142,13 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
     {
         var (was, renamed, redated) = details;
         var isSubject = subjects.Contains(was.Id);
-        var name = PersonNames.Written(was.Name);
+        var name = PersonNames.FixCapitalisation(was.Name);
         var withNote = names.GetName(was.Id, name);
         var hasNote = withNote != name && CorrectedWords.ContainsWords(text, withNote);
         // a namesake has no note beside their date of birth
         if (!hasNote && !((withNote == name || isSubject) && HasWholeName(text, name)))
             yield break;
-        if (renamed is not null && PersonNames.Written(renamed.Record.Name) is var rightName && rightName != name)
+        if (renamed is not null && PersonNames.FixCapitalisation(renamed.Record.Name) is var rightName && rightName != name)
             yield return new(
                 renamed.RecordedAt.Day,
                 new(hasNote ? $"Họ và tên của {withNote}" : "Họ và tên", name, rightName)

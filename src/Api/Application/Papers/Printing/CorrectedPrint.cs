@@ -31,7 +31,7 @@ internal sealed class CorrectedPrint(PaperPrinter printer, FoundCase found, View
             Words = visit.Words,
             Vote = visit.Vote,
         };
-        var subject = PaperPrinter.AsOf(found.Entries, paper.Entry).Subject;
+        var subject = PaperPrinter.StateAfterEntry(found.Entries, paper.Entry).Subject;
         var wrongHtml = await PrintAsync(paper, unchanged, subject);
         var rightHtml = await PrintAsync(paper, correction, SubjectCorrections.Apply(subject, effects));
         if (wrongHtml == rightHtml)

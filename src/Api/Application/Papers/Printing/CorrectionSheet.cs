@@ -33,11 +33,11 @@ internal static class CorrectionSheet
         </div>
         """;
 
-    /// <param name="words">the merge fields that every paper of the case has</param>
+    /// <param name="mergeFields">the merge fields that every paper of the case has</param>
     /// <param name="revision">the first revision had no mark on the correction of a restricted paper</param>
     public static string Print(
         CasePaper paper,
-        Dictionary<string, object?> words,
+        Dictionary<string, object?> mergeFields,
         TemplateSet templates,
         Definition definition,
         ViewContext context,
@@ -59,8 +59,8 @@ internal static class CorrectionSheet
                 dateNote = $" (đã đính chính là ngày {was.Print()})";
         }
 
-        words["corrects"] = NameOf(original, definition, revision) + dateNote;
-        words["changes"] = changes
+        mergeFields["corrects"] = NameOf(original, definition, revision) + dateNote;
+        mergeFields["changes"] = changes
             .Select(change => new
             {
                 label = change.Label,
@@ -68,20 +68,20 @@ internal static class CorrectionSheet
                 now = change.Now,
             })
             .ToList();
-        words["reason"] = reason;
-        words["recount"] = revision >= MergeFieldRevision.Namesakes ? RecountOf(paper.Correction.Step) : null;
+        mergeFields["reason"] = reason;
+        mergeFields["recount"] = revision >= MergeFieldRevision.Namesakes ? RecountOf(paper.Correction.Step) : null;
         var isRestricted =
             (revision > MergeFieldRevision.First || paper.Correction.InRegister is not null)
             && templates.Contains(original.Definition.Template, RestrictedHead);
         var text = isRestricted ? Template.Replace(Head, RestrictedHead, StringComparison.Ordinal) : Template;
-        return templates.With(Name, text).Print(Name, words);
+        return templates.With(Name, text).Print(Name, mergeFields);
     }
 
     /// <summary>
     /// The conclusion of the minutes follows from the votes in favour. If those were corrected, returns the new count.
     /// </summary>
     private static string? RecountOf(StepCorrected? step) =>
-        step is { Vote: { } vote } && FormFields.Differing(step.Before, step.Data).Contains(VoteSheetFields.For)
+        step is { Vote: { } vote } && FormFields.FindDifferingIds(step.Before, step.Data).Contains(VoteSheetFields.For)
             ? $"{vote.For}/{vote.Base}"
             : null;
 
@@ -110,7 +110,7 @@ internal static class CorrectionSheet
         {
             (null, MergeFieldRevision.First) => FormChanges.CompareWholeRows(correction.Step!, definition, context),
             (null, _) => FormChanges.Describe(correction.Step!, definition, seesPrivate: false, context),
-            ({ } words, MergeFieldRevision.First) => [new(CorrectedWords.Unlabelled, words.Wrong, words.Right)],
-            ({ } words, _) => new CorrectedWords(words.Wrong, words.Right).Rows(),
+            ({ } amendment, MergeFieldRevision.First) => [new(CorrectedWords.Unlabelled, amendment.Wrong, amendment.Right)],
+            ({ } amendment, _) => new CorrectedWords(amendment.Wrong, amendment.Right).Rows(),
         };
 }

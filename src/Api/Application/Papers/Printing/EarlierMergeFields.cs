@@ -174,11 +174,11 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
         Organisations.Find(paper.Issuer) is not null
         && OrganisationTypes.IsCell(Organisations.TypeAt(paper.Issuer, paper.Date));
 
-    private string? RuleInWords(string used) =>
-        IsFirstRelease ? context.Rules.Find(used)?.ViWithSource : context.Rules.Find(used)?.Cited.Vi;
+    private string? RuleInWords(string ruleVersion) =>
+        IsFirstRelease ? context.Rules.Find(ruleVersion)?.ViWithSource : context.Rules.Find(ruleVersion)?.Cited.Vi;
 
     private string NameOf(OrganisationId id) =>
-        Organisations.Find(id)?.Named(context.Now).Name ?? Organisations.NameOf(id);
+        Organisations.Find(id)?.WithNameAt(context.Now).Name ?? Organisations.NameOf(id);
 
     private static string GradeOf(Visit visit) =>
         visit.Found is { } found ? Value.GetValue(found, "gradeName").Print() : "";

@@ -20,13 +20,13 @@ public sealed record FreePassage(string Id, string Standard, string? Words)
     /// Returns the office's words with the values that have changed since it wrote them. A value is replaced only where
     /// there is no doubt: the words have it once, and the case no longer has it in this passage.
     /// </summary>
-    /// <param name="written">the same passage, with the values that it had when the words were saved</param>
-    internal string? WordsUpdatedFrom(FreePassage written)
+    /// <param name="whenSaved">the same passage, with the values that it had when the words were saved</param>
+    internal string? WordsUpdatedFrom(FreePassage whenSaved)
     {
         if (Words is not { } words)
             return null;
         var changes = new List<(Match Old, string New)>();
-        foreach (var sameText in written.Values.GroupBy(value => value.Text, value => value.Path))
+        foreach (var sameText in whenSaved.Values.GroupBy(value => value.Text, value => value.Path))
         {
             var current = Values.Where(value => sameText.Contains(value.Path)).Select(value => value.Text).Distinct();
             if (current.ToArray() is not [var text] || Values.Any(value => value.Text == sameText.Key))
@@ -52,7 +52,7 @@ public sealed record PaperSegment(string Html, FreePassage? Passage);
 internal sealed record FreeParagraph(string Id, int Start, int End, string StartTag)
 {
     /// <summary>Returns the HTML that replaces it. Each line becomes a paragraph.</summary>
-    public string With(string words)
+    public string ToHtml(string words)
     {
         var lines = words.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         return string.Join('\n', lines.Select(line => $"{StartTag}{WebUtility.HtmlEncode(line)}</p>"));
@@ -76,7 +76,7 @@ internal static partial class FreePassages
             .Where(sameName => sameName.Count() == 1)
             .Select(sameName => sameName.Single())
             .Select(paragraph => new FreeParagraph(
-                $"{paper.Definition.Template ?? TemplateTexts.Plain}.{paragraph.Groups["name"].Value}",
+                $"{paper.Definition.Template ?? TemplateTexts.DefaultTemplate}.{paragraph.Groups["name"].Value}",
                 paragraph.Index,
                 paragraph.Index + paragraph.Length,
                 paragraph.Groups["tag"].Value

@@ -34,7 +34,7 @@ public sealed partial class FrozenPapers(
     public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase visibleCase, Viewer reader)
     {
         var directory = views.Context(reader, Language.Vietnamese).Organisations;
-        var seesIssuer = reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
+        var seesIssuer = reader.Sees(directory.PathPrefixAt(paper.Issuer, paper.Date));
         var isStoredWithCase = OwningCaseOf(paper, visibleCase) == visibleCase.State.Id;
         if (!IsFinal(paper))
             return await printer.PrintAsync(paper, visibleCase, reader);
@@ -93,9 +93,9 @@ public sealed partial class FrozenPapers(
         while (await store.WaitingAsync(BatchSize, cancel) is { Count: > 0 } waiting)
         {
             await FreezeAllAsync(waiting.Select(row => row.Case).Distinct(), cancel);
-            await store.DoneAsync(waiting, cancel);
+            await store.DequeueAsync(waiting, cancel);
         }
-        var failedBefore = await quarantine.DueAsync(WorkKind.Papers, cancel);
+        var failedBefore = await quarantine.KeysDueForRetryAsync(WorkKind.Papers, cancel);
         await FreezeAllAsync(failedBefore.Select(key => new CaseId(Guid.Parse(key))), cancel);
     }
 
@@ -125,19 +125,19 @@ public sealed partial class FrozenPapers(
         var owningCase = OwningCaseOf(seenPaper, visibleCase);
         var key = KeyOf(seenPaper);
         var provinceReader = views.ProvinceReader();
-        var listed = await printer.CountListedAsync(seenPaper, visibleCase, provinceReader);
+        var listedCount = await printer.CountListedAsync(seenPaper, visibleCase, provinceReader);
         var frozen = await store.FindAsync(owningCase, key, cancel);
-        if (frozen?.Listed >= listed)
+        if (frozen?.Listed >= listedCount)
             return frozen;
 
         var fullCase = (await cases.FindAsync(ReadScope.ForSystem, visibleCase.State.Id, cancel))!;
-        if (SameIn(fullCase, seenPaper) is not { } original)
+        if (FindSamePaper(fullCase, seenPaper) is not { } original)
             return null;
         // a list that has gained a row keeps its letterhead and its signer
         var content = await printer.PrintAsync(original, fullCase, provinceReader, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
-            new(owningCase, key, listed, await IsUnrestrictedAsync(content, original, fullCase, provinceReader), json),
+            new(owningCase, key, listedCount, await IsUnrestrictedAsync(content, original, fullCase, provinceReader), json),
             views.Context(provinceReader, Language.Vietnamese).Now,
             cancel
         );
@@ -155,7 +155,7 @@ public sealed partial class FrozenPapers(
             return false;
         if (ReferenceEquals(redacted.State, fullCase.State))
             return true;
-        if (SameIn(redacted, paper) is not { } redactedPaper)
+        if (FindSamePaper(redacted, paper) is not { } redactedPaper)
             return false;
         var extract = await printer.PrintAsync(redactedPaper, redacted, provinceReader, content);
         return extract.Html == content.Html
@@ -175,10 +175,10 @@ public sealed partial class FrozenPapers(
     /// Finds a paper in another view of its case. A correction sheet that comes from the register exists in every view
     /// that has its original.
     /// </summary>
-    private CasePaper? SameIn(FoundCase found, CasePaper paper)
+    private CasePaper? FindSamePaper(FoundCase found, CasePaper paper)
     {
         if (paper.Correction is { InRegister: not null, Original: var original })
-            return SameIn(found, original) is null ? null : paper;
+            return FindSamePaper(found, original) is null ? null : paper;
         return PapersOf(found).Find(other => KeyOf(other) == KeyOf(paper));
     }
 

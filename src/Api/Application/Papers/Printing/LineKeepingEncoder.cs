@@ -18,9 +18,9 @@ internal sealed class LineKeepingEncoder : ITextEncoder
     {
         if (string.IsNullOrEmpty(text))
             return;
-        foreach (var (at, line) in text.Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n').Index())
+        foreach (var (index, line) in text.Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n').Index())
         {
-            if (at > 0)
+            if (index > 0)
                 target.Write(Break);
             escaping.Encode(line, target);
         }

@@ -26,35 +26,35 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         && definition.Nodes.GetValueOrDefault(paper.Step) is GradedVote;
 
     /// <summary>Returns the merge fields <c>step.*</c> of the whole meeting.</summary>
-    public MergeFields Head()
+    public MergeFields BuildHeading()
     {
-        var usual = Facts.ToDictionary(fact => fact.Field, fact => MostCommonValue(fact.Field));
-        var head = new MergeFields(votes.MaxBy(vote => usual.Count(fact => TextAt(vote, fact.Key) == fact.Value))!);
-        foreach (var (field, value) in usual.Where(fact => fact.Value is not null))
-            head[field] = value;
+        var mostCommon = Facts.ToDictionary(fact => fact.Field, fact => MostCommonValue(fact.Field));
+        var heading = new MergeFields(votes.MaxBy(vote => mostCommon.Count(fact => TextAt(vote, fact.Key) == fact.Value))!);
+        foreach (var (field, value) in mostCommon.Where(fact => fact.Value is not null))
+            heading[field] = value;
 
         string[] tellers =
         [
             .. votes.Select(TellersOf).OrderByDescending(names => names.Length).SelectMany(names => names).Distinct(),
         ];
-        head[GradedFields.Tellers] = tellers
+        heading[GradedFields.Tellers] = tellers
             .Select((name, at) => new MergeFields { [GradedFields.Member] = name, ["no"] = at + 1 })
             .ToList();
         if (Dissents() is { Length: > 0 } dissents)
-            head[VoteSheetFields.Dissent] = dissents;
+            heading[VoteSheetFields.Dissent] = dissents;
 
-        var chair = usual[VoteSheetFields.Chair];
-        var taker = usual[VoteSheetFields.MinutesTaker];
-        var minutes = new MergeFields(head.GetValueOrDefault("minutes") as MergeFields ?? [])
+        var chair = mostCommon[VoteSheetFields.Chair];
+        var taker = mostCommon[VoteSheetFields.MinutesTaker];
+        var minutes = new MergeFields(heading.GetValueOrDefault("minutes") as MergeFields ?? [])
         {
-            ["exceptions"] = rows.Select(row => ExceptionOf(row, usual, tellers)).OfType<MergeFields>().ToList(),
-            ["signers"] = Signers(tellers, votes.Prepend(head).Select(ConfirmerOf), [chair, taker]),
+            ["exceptions"] = rows.Select(row => ExceptionOf(row, mostCommon, tellers)).OfType<MergeFields>().ToList(),
+            ["signers"] = Signers(tellers, votes.Prepend(heading).Select(ConfirmerOf), [chair, taker]),
         };
         minutes.Remove("taker");
         if (taker is not null && taker != chair)
             minutes["taker"] = taker;
-        head["minutes"] = minutes;
-        return head;
+        heading["minutes"] = minutes;
+        return heading;
     }
 
     /// <summary>Returns the value that most rows have. In a tie, a substitute comes last.</summary>
@@ -68,11 +68,11 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
             ?.Key;
 
     /// <summary>Describes how a row differs from the heading. Null if it does not differ.</summary>
-    private static MergeFields? ExceptionOf(MergeFields row, Dictionary<string, string?> usual, string[] tellers)
+    private static MergeFields? ExceptionOf(MergeFields row, Dictionary<string, string?> mostCommon, string[] tellers)
     {
         var vote = VoteOf(row);
         var differences = Facts
-            .Where(fact => TextAt(vote, fact.Field) is { } own && own != usual[fact.Field])
+            .Where(fact => TextAt(vote, fact.Field) is { } rowValue && rowValue != mostCommon[fact.Field])
             .Select(fact => $"{fact.Words}: {TextAt(vote, PrintedAs(fact.Field))}")
             .ToList();
         if (TellersOf(vote) is { Length: > 0 } rowTellers && rowTellers.Length < tellers.Length)

@@ -20,7 +20,7 @@ public sealed record ListedCase(CaseState State, Definition Definition, string S
 {
     /// <summary>Returns the row of the paper's own case, as it was when the paper was made.</summary>
     internal static ListedCase From(FoundCase found, CasePaper paper) =>
-        new(PaperPrinter.AsOf(found.Entries, paper.Entry), found.Definition, paper.Step);
+        new(PaperPrinter.StateAfterEntry(found.Entries, paper.Entry), found.Definition, paper.Step);
 }
 
 /// <summary>
@@ -51,7 +51,7 @@ public sealed class ListedCases(
     {
         if (
             @case.CampaignAt(paper.Issuer, context.Organisations, paper.Date) is not { } parent
-            || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path
+            || context.Organisations.PathPrefixAt(paper.Issuer, paper.Date) is not { Length: > 0 } path
             || !viewer.Sees(path)
         )
             return [];
@@ -61,7 +61,7 @@ public sealed class ListedCases(
             var campaign = definitions.Find(parent.Version)?.Nodes.GetValueOrDefault(step)?.Campaign;
             var exclusionRule = campaign?.Excluded.FirstOrDefault(exclusion => exclusion.Id == reason);
             var words = exclusionRule is null
-                ? WordsOfRefusal(reason, revision)
+                ? DescribeRefusal(reason, revision)
                 : context.SayWithRuleValues(exclusionRule.Label);
             if (words is not null)
                 rows.Add((name, words));
@@ -73,7 +73,7 @@ public sealed class ListedCases(
     /// Returns the reason to print for a subject whose case was refused. The refusal's own text is written for the
     /// screen. Null: the subject already has a case.
     /// </summary>
-    internal static string? WordsOfRefusal(string? refusal, MergeFieldRevision revision)
+    internal static string? DescribeRefusal(string? refusal, MergeFieldRevision revision)
     {
         if (revision < MergeFieldRevision.Namesakes)
             return refusal ?? "";
@@ -81,7 +81,7 @@ public sealed class ListedCases(
     }
 
     /// <param name="case">the case in which the paper is printed, as it was at that time</param>
-    public async Task<ImmutableArray<ListedCase>> OnAsync(
+    public async Task<ImmutableArray<ListedCase>> RowsOfAsync(
         CasePaper paper,
         CaseState @case,
         VisibleDefinitions definitions,
@@ -113,9 +113,9 @@ public sealed class ListedCases(
         var definition = definitions.Find(@case.DefinitionVersion);
         if (definition is null || paper.Definition.Of.Length < 2 || !ListMinutes.IsListMinutes(paper, definition))
             return [];
-        var today = (await cases.StatesAsync(viewer.ForReads(), [@case.Id])).GetValueOrDefault(@case.Id, @case);
-        var later = StepsOn(paper, today, definition).Except(StepsOn(paper, @case, definition));
-        return later.Select(step => new ListedCase(today, definition, step));
+        var currentState = (await cases.StatesAsync(viewer.ForReads(), [@case.Id])).GetValueOrDefault(@case.Id, @case);
+        var later = StepsOn(paper, currentState, definition).Except(StepsOn(paper, @case, definition));
+        return later.Select(step => new ListedCase(currentState, definition, step));
     }
 
     /// <summary>Returns the other cases that may be on the paper, or may have been on it.</summary>
@@ -139,7 +139,7 @@ public sealed class ListedCases(
         OrganisationDirectory organisations
     )
     {
-        if (organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
+        if (organisations.PathPrefixAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
         if (@case.CampaignAt(paper.Issuer, organisations, paper.Date) is { Case: var campaign })
             return await subCases.CasesWithinAsync(campaign, path);
@@ -169,7 +169,7 @@ public sealed class ListedCases(
     internal static ImmutableArray<ListedCase> Sort(IEnumerable<ListedCase> rows, DateOnly on, ViewContext context) =>
         [
             .. rows.OrderBy(
-                    row => context.Organisations.Find(row.State.Organisation)?.Named(context.Now).Name,
+                    row => context.Organisations.Find(row.State.Organisation)?.WithNameAt(context.Now).Name,
                     StringComparer.Ordinal
                 )
                 .ThenBy(row => Rank(row.State, on, context.Organisations))
@@ -188,7 +188,7 @@ public sealed class ListedCases(
         Definition definition,
         ImmutableArray<ListedCase> rows,
         Viewer viewer,
-        ViewContext vietnamese
+        ViewContext context
     )
     {
         var ballots = @case
@@ -197,21 +197,21 @@ public sealed class ListedCases(
             .Select(visit => definition.Nodes.GetValueOrDefault(visit.Key))
             .OfType<HumanStep>();
         if (
-            ballots.LastOrDefault(ballot => ballot.HasQuota) is not { RuleOfGrades: { } ruleOfGrades } last
-            || !vietnamese.Rules.TryAt(ruleOfGrades, paper.Date, out var rule)
+            ballots.LastOrDefault(ballot => ballot.HasQuota) is not { RuleOfGrades: { } ruleOfGrades } lastBallot
+            || !context.Rules.TryAt(ruleOfGrades, paper.Date, out var rule)
             || rule.Content is not GradesRule { Grades: var grades }
         )
             return [];
-        var counted = rows.Where(row => row.Definition.Id == definition.Id && row.State.Written.ContainsKey(last.Id))
-            .Select(row => (row.State, last.Id))
+        var counted = rows.Where(row => row.Definition.Id == definition.Id && row.State.Written.ContainsKey(lastBallot.Id))
+            .Select(row => (row.State, lastBallot.Id))
             .ToArray();
-        OfferedQuota[] found =
+        OfferedQuota[] quotas =
         [
-            .. (await dryRuns.DecidedAsync(counted, Actors.FromViewer(viewer, @case.Organisation, vietnamese)))
+            .. (await dryRuns.OfferDecidedLinesAsync(counted, Actors.FromViewer(viewer, @case.Organisation, context)))
                 .Select(row => row.Quota)
                 .OfType<OfferedQuota>(),
         ];
-        if (found is not [var quota, ..] || grades.FirstOrDefault(grade => grade.Id == quota.Grade) is not { } best)
+        if (quotas is not [var quota, ..] || grades.FirstOrDefault(grade => grade.Id == quota.Grade) is not { } best)
             return [];
         var lower = grades.ElementAtOrDefault(grades.IndexOf(best) + 1) ?? best;
         return
@@ -222,10 +222,10 @@ public sealed class ListedCases(
                     [.. grades.Select(grade => grade.Id)],
                     quota.Grade,
                     quota.Groups,
-                    found.Select((rowQuota, at) => rowQuota.Row with { Key = $"{at}", Fixed = true }),
+                    quotas.Select((rowQuota, at) => rowQuota.Row with { Key = $"{at}", Fixed = true }),
                     tieNeeded: 0
                 )
-                .Select(group => group.Words(best.Short, lower.Short).Vi),
+                .Select(group => group.Describe(best.Short, lower.Short).Vi),
         ];
     }
 

@@ -77,7 +77,7 @@ internal static class ListedGrades
         rows.Any(row => row.ContainsKey(Leadership));
 
     /// <summary>Returns the Vietnamese words for the subjects of a list: members, organisations or both.</summary>
-    public static string Subjects(IReadOnlyList<Dictionary<string, object?>> rows)
+    public static string DescribeSubjects(IReadOnlyList<Dictionary<string, object?>> rows)
     {
         var organisations = rows.Count(row => row.ContainsKey(Grades));
         if (organisations == 0)

@@ -22,7 +22,7 @@ public sealed class MergeFieldBuilder(
     CaseState state,
     CaseEntry entry,
     Definition definition,
-    ViewContext vietnamese,
+    ViewContext context,
     IReadOnlyDictionary<PersonId, string> people,
     Citations citations
 )
@@ -88,7 +88,7 @@ public sealed class MergeFieldBuilder(
     private bool HasOneIdentity => Revision >= MergeFieldRevision.OneIdentity;
 
     private PaperSigner Signer =>
-        new(paper, state, vietnamese.Organisations)
+        new(paper, state, context.Organisations)
         {
             Competence = Competence,
             IsOfFirstRevision = Revision == MergeFieldRevision.First,
@@ -139,7 +139,7 @@ public sealed class MergeFieldBuilder(
         }
         var stepFields = root.GetValueOrDefault(paper.Step) as Dictionary<string, object?> ?? [];
         if (List.Count > 0 && Revision != MergeFieldRevision.First && ListMinutes.IsListMinutes(paper, definition))
-            stepFields = new ListMinutes(List).Head();
+            stepFields = new ListMinutes(List).BuildHeading();
         if (
             entry.Events.OfType<WorkItemCompleted>().FirstOrDefault(done => done.Step == paper.Step) is
             { Comment: { Length: > 0 } comment }
@@ -154,13 +154,13 @@ public sealed class MergeFieldBuilder(
         if (paper.Row is { } row && RepeatField(paper.Definition.Rows) is { } repeat)
             root["row"] = BuildRow(repeat.Fields, row);
         root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? MergeFields((from, true)) : [];
-        root["grounds"] = Citations.Joined(
+        root["grounds"] = Citations.Join(
             Grounds()
                 .Where(ground => ground.Cited is not null)
-                .SelectMany(ground => citations.List(ground.Cited!, IsOfAnotherDay(ground.Rule) ? null : paper.Date))
+                .SelectMany(ground => citations.List(ground.Cited!, IsBoundToAnotherDay(ground.Rule) ? null : paper.Date))
         );
         var paperFields = BuildPaper();
-        paperFields["listed"] = ListedGrades.Subjects(List);
+        paperFields["listed"] = ListedGrades.DescribeSubjects(List);
         paperFields["listsLeadership"] = ListedGrades.HasLeadership(List) ? true : null;
         root["paper"] = paperFields;
         var addressees = Head.Addressees ?? AddresseesByTree();
@@ -168,7 +168,7 @@ public sealed class MergeFieldBuilder(
             ("number", state.Number),
             ("name", CaseName),
             ("procedure", definition.Name.Vi),
-            ("organisation", Name(state.Organisation)),
+            ("organisation", NameOf(state.Organisation)),
             ("above", ParentName(state.Organisation)),
             ("grassroots", addressees.Grassroots),
             ("between", addressees.Between),
@@ -183,7 +183,7 @@ public sealed class MergeFieldBuilder(
         root["list"] = List;
         root["quotas"] = Quotas;
         root["missing"] = Missing
-            .Select(pair => MergeFields(("name", PersonNames.Written(pair.Name)), ("reason", pair.Reason)))
+            .Select(pair => MergeFields(("name", PersonNames.FixCapitalisation(pair.Name)), ("reason", pair.Reason)))
             .ToList();
         root["totals"] = ListedGrades.Totals(List, ShareOf);
         root.TryAdd("ballots", ListedGrades.Ballots(List));
@@ -212,7 +212,7 @@ public sealed class MergeFieldBuilder(
             root[step] = BuildVisit(step, visit);
         root["step"] = root.GetValueOrDefault(paper.Step);
         root["no"] = number;
-        root["cell"] = Name(state.Organisation);
+        root["cell"] = NameOf(state.Organisation);
         ListedGrades.AddTo(root, state, definition, paper.Step, SubjectName());
         root["subject"] = BuildSubject();
         return root;
@@ -240,12 +240,12 @@ public sealed class MergeFieldBuilder(
     private RuleValue? ApplicableRule(string id)
     {
         if (
-            IsOfAnotherDay(id)
+            IsBoundToAnotherDay(id)
             && state.RulesUsed.LastOrDefault(value => value.StartsWith($"{id}@", StringComparison.Ordinal)) is { } used
-            && vietnamese.Rules.Find(used) is { } usedRule
+            && context.Rules.Find(used) is { } usedRule
         )
             return usedRule;
-        return vietnamese.Rules.TryAt(id, paper.Date, out var rule) ? rule : null;
+        return context.Rules.TryAt(id, paper.Date, out var rule) ? rule : null;
     }
 
     /// <summary>
@@ -272,14 +272,14 @@ public sealed class MergeFieldBuilder(
                 foreach (
                     var rule in new[] { vote.Rule, vote.Quorum }
                         .Distinct()
-                        .Select(vietnamese.Rules.Find)
+                        .Select(context.Rules.Find)
                         .OfType<RuleValue>()
                         .Where(rule => rule.State == Confidence.Assumed)
                 )
                     yield return (new(rule.Vi, rule.En), rule.Id);
     }
 
-    private bool IsOfAnotherDay(string? rule) => rule is not null && definition.RulesOn.Any(bound => bound.Names(rule));
+    private bool IsBoundToAnotherDay(string? rule) => rule is not null && definition.RulesOn.Any(bound => bound.Matches(rule));
 
     /// <summary>Returns the people whose names the paper may need.</summary>
     public static IReadOnlyCollection<PersonId> PeopleIn(
@@ -304,16 +304,16 @@ public sealed class MergeFieldBuilder(
     }
 
     private AddresseeNames AddresseesByTree() =>
-        new PaperAddressees(paper, state.Organisation, vietnamese.Organisations, entry.At).Names(Competence);
+        new PaperAddressees(paper, state.Organisation, context.Organisations, entry.At).Names(Competence);
 
     private PaperSignature SignatureByPosts()
     {
         var signer = Signer;
         if (signer.WasReplacedAfter(entry))
-            return new(signer.TitleOf(entry.Role!), PersonNames.Written(entry.PersonName));
+            return new(signer.TitleOf(entry.Role!), PersonNames.FixCapitalisation(entry.PersonName));
         if (signer.IsLeftOpen)
             return new(Post: "", Name: null);
-        return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
+        return new(signer.Post, signer.Holder is { } holder ? NameOf(holder.Person) : null);
     }
 
     /// <summary>
@@ -329,41 +329,41 @@ public sealed class MergeFieldBuilder(
 
     private string NumberOf(IssuedPaper numbered)
     {
-        var issued = Issued.FirstOrDefault(issued => issued.Paper.Is(numbered.Code, numbered.Number, numbered.Date));
+        var issued = Issued.FirstOrDefault(issued => issued.Paper.Matches(numbered.Code, numbered.Number, numbered.Date));
         return issued is null ? numbered.Number : InFull(numbered.Number, issued.Series);
     }
 
-    private string Cited(CasePaper numbered) =>
+    private string CitationOf(CasePaper numbered) =>
         $"số {InFull(numbered.Number!, numbered.Definition.Series)}, ngày {numbered.Date.Print()}";
 
-    private string BodyName(PaperSigner signer) => $"{signer.Body} {Committee(paper.Issuer)}".Trim();
+    private string BodyName(PaperSigner signer) => $"{signer.Body} {CommitteeNameOf(paper.Issuer)}".Trim();
 
     private Dictionary<string, object?> BuildPaper()
     {
         var signer = Signer;
-        var committee = Committee(paper.Issuer);
+        var committee = CommitteeNameOf(paper.Issuer);
         var above = Head.Above;
         var organ = signer.Organ;
         var hasNumberLine =
             Number is not null
-            || (Revision >= MergeFieldRevision.Namesakes && IsAskedForNumber)
-            || PaperIdentity.TakesNumber(signer.Series, vietnamese.Rules, paper.Date);
+            || (Revision >= MergeFieldRevision.Namesakes && GetsNumber)
+            || PaperIdentity.HasRoomForNumber(signer.Series, context.Rules, paper.Date);
         var mergeFields = MergeFields(
             ("code", paper.Definition.Code),
             ("name", paper.Definition.Name.Vi),
             ("number", Number),
             ("series", hasNumberLine ? signer.Series : null),
-            ("amends", Amended is null ? null : Cited(Amended)),
+            ("amends", Amended is null ? null : CitationOf(Amended)),
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
             ("aboveName", CommitteeNames.GetName(above ?? AboveProvince)),
             ("issuer", (organ ?? committee).ToUpperInvariant()),
-            ("congress", signer.IsOfCongress ? $"Đại hội {Name(paper.Issuer)}".ToUpperInvariant() : null),
+            ("congress", signer.IsOfCongress ? $"Đại hội {NameOf(paper.Issuer)}".ToUpperInvariant() : null),
             ("issuerName", $"{organ} {committee}".Trim()),
             ("committee", committee),
             ("board", BoardOf(paper.Issuer)),
-            ("provinceBoard", $"{BoardOf(vietnamese.Organisations.Root) ?? BoardName.Usual} Tỉnh ủy"),
+            ("provinceBoard", $"{BoardOf(context.Organisations.Root) ?? BoardName.DefaultName} Tỉnh ủy"),
             ("bodyName", BodyName(signer)),
             ("automatic", entry.Person is null ? true : null),
             ("signer", Signature.Name)
@@ -375,12 +375,12 @@ public sealed class MergeFieldBuilder(
     }
 
     private string? BoardOf(OrganisationId committee) =>
-        vietnamese.Organisations.Find(committee)?.BoardAt(paper.Date)?.Name;
+        context.Organisations.Find(committee)?.BoardAt(paper.Date)?.Name;
 
     /// <summary>
     /// Whether the paper gets a number, typed or from the register. Its draft then has room for that number.
     /// </summary>
-    private bool IsAskedForNumber =>
+    private bool GetsNumber =>
         paper.Definition.NumberField is not null || paper.Definition.Outcomes.Contains(DocumentStep.Issued);
 
     private string? TypedNumber(string series) =>
@@ -393,7 +393,7 @@ public sealed class MergeFieldBuilder(
 
     private string? NumberInCongress(string series) =>
         paper.CongressSerial is { } serial && Revision != MergeFieldRevision.First
-            ? PaperNumbers.Written(serial, series)
+            ? PaperNumbers.Format(serial, series)
             : null;
 
     /// <summary>Returns a text as it was typed at a step; null if it is empty.</summary>
@@ -416,19 +416,19 @@ public sealed class MergeFieldBuilder(
 
     private string SubjectName()
     {
-        var name = PersonNames.Written(state.Subject.Name);
+        var name = PersonNames.FixCapitalisation(state.Subject.Name);
         if (!MarksAllNamesakes || state.Subject.Person is not { } person)
             return name;
         return GivesBirthDate ? Namesakes.BesideBirthDate(person, name) : Namesakes.GetName(person, name);
     }
 
     private string ShareOf(decimal part, decimal whole) =>
-        RoundsShares ? Percent.Rounded(part, whole) : Percent.Format(part, whole);
+        RoundsShares ? Percent.FormatRounded(part, whole) : Percent.Format(part, whole);
 
     private Dictionary<string, object?> BuildSubject()
     {
         var facts = state.Subject.Facts;
-        var offices = new PartyOffices(vietnamese.Organisations, Name);
+        var offices = new PartyOffices(context.Organisations, NameOf);
         return MergeFields(
             ("name", SubjectName()),
             ("birthDate", facts.Born?.ToString()),
@@ -439,7 +439,7 @@ public sealed class MergeFieldBuilder(
             ("probationEnd", facts.ProbationEnd.Print()),
             ("officialDate", facts.OfficialDate.Print()),
             ("decisionDate", facts.DecisionDate.Print()),
-            ("cell", Name(facts.Cell ?? state.Organisation)),
+            ("cell", NameOf(facts.Cell ?? state.Organisation)),
             ("helper", facts.Helper is { } helper ? DistinctName(helper) : null)
         );
     }
@@ -450,7 +450,7 @@ public sealed class MergeFieldBuilder(
         mergeFields["eventDate"] = visit.EventDate.Print();
         mergeFields["times"] = visit.Count;
         if (visit.Lapsed)
-            mergeFields[PaperWords.IsLapsed] = true;
+            mergeFields[PaperWords.LapsedFlag] = true;
         if (definition.Nodes.GetValueOrDefault(step) is HumanStep human)
         {
             mergeFields["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;
@@ -469,12 +469,12 @@ public sealed class MergeFieldBuilder(
                     mergeFields[field] = number;
             }
             var minutes = new MinutesMergeFields(human, visit, mergeFields, ShareOf);
-            minutes.AddTaker();
+            minutes.AddMinutesTaker();
             minutes.AddConfirmation();
             minutes.AddMeeting();
             minutes.AddTally();
             minutes.AddSanction();
-            minutes.AddElection(state, definition, MarksAllNamesakes ? DistinctName : Name);
+            minutes.AddElection(state, definition, MarksAllNamesakes ? DistinctName : NameOf);
             if (visit.Vote is { } vote)
             {
                 mergeFields["vote"] = BuildVote(vote, visit);
@@ -542,7 +542,7 @@ public sealed class MergeFieldBuilder(
         {
             _ when MarksAllNamesakes && path.Path == "name" => NameInRow(value.Print(), record),
             RecordPath.Member when value.Whole is { } id => DistinctName(new PersonId(id)),
-            RecordPath.Organisation when value.Whole is { } id => Name(new OrganisationId(id)),
+            RecordPath.Organisation when value.Whole is { } id => NameOf(new OrganisationId(id)),
             _ => RoundsShares ? value.PrintRounded() : value.Print(),
         };
 
@@ -564,13 +564,13 @@ public sealed class MergeFieldBuilder(
         {
             null => null,
             Bodies.CellMeeting => "Hội nghị",
-            var body => vietnamese.Organisations.Bodies.NameOf(body),
+            var body => context.Organisations.Bodies.NameOf(body),
         };
         var organisationName = vote.Organisation switch
         {
             null => null,
-            { } id when vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers => Committee(id),
-            { } id => Name(id),
+            { } id when vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers => CommitteeNameOf(id),
+            { } id => NameOf(id),
         };
         var mergeFields = MergeFields(
             ("body", bodyName),
@@ -581,14 +581,14 @@ public sealed class MergeFieldBuilder(
             ("for", vote.For),
             ("convened", vote.Counted.Length + vote.Excluded.Length),
             ("invalid", Count(VoteSheetFields.Collected) - Count(VoteSheetFields.Valid)),
-            ("threshold", Rule(vote.Rule)),
-            ("quorum", Rule(vote.Quorum)),
+            ("threshold", DescribeRuleVersion(vote.Rule)),
+            ("quorum", DescribeRuleVersion(vote.Quorum)),
             ("words", ResultPhrases.DescribeVote(vote, visit.Outcome))
         );
         if (visit.Outcome == Vote.Reached)
             mergeFields["reached"] = true;
         mergeFields["excluded"] = ExclusionReasons
-            .OnMinutes([.. vote.Excluded.Select(voter => (voter.Person, DistinctName(voter.Person), ReasonOf(voter)))])
+            .ListForMinutes([.. vote.Excluded.Select(voter => (voter.Person, DistinctName(voter.Person), ReasonOf(voter)))])
             .Select(pair => MergeFields(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
         return mergeFields;
@@ -600,13 +600,13 @@ public sealed class MergeFieldBuilder(
     }
 
     /// <summary>The rule value by "id@version", as part of a sentence.</summary>
-    private string? Rule(string used) => vietnamese.Rules.Find(used) is { } rule ? WithSource(rule) : null;
+    private string? DescribeRuleVersion(string ruleVersion) => context.Rules.Find(ruleVersion) is { } rule ? WithSource(rule) : null;
 
     /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
     private string RuleFromStoredSentence(string sentence)
     {
         var cited = LegalBasis.WithoutSuccessor(sentence);
-        var matching = vietnamese
+        var matching = context
             .Rules.All.Where(rule => cited.StartsWith(rule.Vi, StringComparison.Ordinal))
             .FirstOrDefault(rule => rule.Cited.Vi == cited);
         return matching is null ? sentence : WithSource(matching);
@@ -615,7 +615,7 @@ public sealed class MergeFieldBuilder(
     private string WithSource(RuleValue rule)
     {
         var phrase = ResultPhrases.DescribeRule(rule.Vi);
-        var day = IsOfAnotherDay(rule.Id) ? (DateOnly?)null : paper.Date;
+        var day = IsBoundToAnotherDay(rule.Id) ? (DateOnly?)null : paper.Date;
         var source = rule.Basis is { } basis ? citations.List(basis.InFull, day).FirstOrDefault() : null;
         return source is null ? phrase : $"{phrase}, theo {source}";
     }
@@ -627,7 +627,7 @@ public sealed class MergeFieldBuilder(
             return mergeFields;
         foreach (
             var (field, view) in fields.Zip(
-                FieldViews.Build(fields, FormSources.None with { Values = data }, vietnamese)
+                FieldViews.Build(fields, FormSources.None with { Values = data }, context)
             )
         )
         {
@@ -636,7 +636,7 @@ public sealed class MergeFieldBuilder(
             mergeFields[field.Id] = field.Type switch
             {
                 FieldType.Member when Value.From(value).Number is { } id => DistinctName(new PersonId((int)id)),
-                FieldType.Organisation when Value.From(value).Whole is { } id => Name(new OrganisationId(id)),
+                FieldType.Organisation when Value.From(value).Whole is { } id => NameOf(new OrganisationId(id)),
                 FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
                     .EnumerateArray()
                     .Select(row => BuildRow(field.Fields, row))
@@ -645,18 +645,18 @@ public sealed class MergeFieldBuilder(
                 FieldType.Scores when value.ValueKind == JsonValueKind.Object => ScoreMergeFields.Build(
                     field.Scores!,
                     value,
-                    vietnamese.Rules,
+                    context.Rules,
                     paper.Date
                 ),
                 // the subject's name, typed again
-                FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.Written(text),
+                FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.FixCapitalisation(text),
                 _ => text,
             };
             if (
                 field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } memberColumn
                 && value.ValueKind == JsonValueKind.Array
             )
-                mergeFields[field.Id + PaperWords.ByName] = value
+                mergeFields[field.Id + PaperWords.ByNameSuffix] = value
                     .EnumerateArray()
                     .Select(row => BuildRow(field.Fields, row))
                     .OrderBy(
@@ -666,7 +666,7 @@ public sealed class MergeFieldBuilder(
                     .Select(WithRowNumber)
                     .ToList();
             if (field.Type == FieldType.Organisation && mergeFields[field.Id] is string organisation)
-                mergeFields[field.Id + PaperWords.Committee] = CommitteeNames.GetName(organisation);
+                mergeFields[field.Id + PaperWords.CommitteeSuffix] = CommitteeNames.GetName(organisation);
             AddAmounts(mergeFields, field, value);
             if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True)
                 mergeFields[$"{field.Id}-yes"] = true;
@@ -682,7 +682,7 @@ public sealed class MergeFieldBuilder(
     private void AddAmounts(Dictionary<string, object?> mergeFields, Field field, JsonElement value)
     {
         if (field.Type.Kind.IsMoney && Value.From(value).Number is { } amount)
-            mergeFields[field.Id + PaperWords.InWords] = MoneyInWords.Format((long)amount);
+            mergeFields[field.Id + PaperWords.InWordsSuffix] = MoneyInWords.Format((long)amount);
         foreach (var column in field.Fields.Where(column => column.HasTotal))
         {
             var total = column with { Id = PaperWords.TotalOf(field.Id, column), ReadOnly = false };
@@ -734,28 +734,28 @@ public sealed class MergeFieldBuilder(
         : [];
 
     // the name at the time when the paper was made, ignoring later changes
-    private string Name(OrganisationId id) =>
-        vietnamese.Organisations.Find(id)?.Named(entry.At).Name ?? vietnamese.Organisations.NameOf(id);
+    private string NameOf(OrganisationId id) =>
+        context.Organisations.Find(id)?.WithNameAt(entry.At).Name ?? context.Organisations.NameOf(id);
 
-    private string Name(PersonId id) => PersonNames.Written(people.GetValueOrDefault(id) ?? vietnamese.BareNameOf(id));
+    private string NameOf(PersonId id) => PersonNames.FixCapitalisation(people.GetValueOrDefault(id) ?? context.BareNameOf(id));
 
-    private string DistinctName(PersonId id) => Namesakes.GetName(id, Name(id));
+    private string DistinctName(PersonId id) => Namesakes.GetName(id, NameOf(id));
 
     private bool HasCommittee(OrganisationId id) =>
-        vietnamese.Organisations.Find(id) is not null && !vietnamese.Organisations.Committee(id, paper.Date).IsEmpty;
+        context.Organisations.Find(id) is not null && !context.Organisations.Committee(id, paper.Date).IsEmpty;
 
-    private string Committee(OrganisationId id) => CommitteeNames.GetName(Name(id));
+    private string CommitteeNameOf(OrganisationId id) => CommitteeNames.GetName(NameOf(id));
 
     private string? ParentName(OrganisationId id) =>
-        vietnamese.Organisations.Find(id) is not null
-        && vietnamese.Organisations.AncestorsAt(id, paper.Date) is [var up, ..]
-            ? Name(up)
+        context.Organisations.Find(id) is not null
+        && context.Organisations.AncestorsAt(id, paper.Date) is [var up, ..]
+            ? NameOf(up)
             : null;
 
     private string? PlaceName(OrganisationId id) =>
-        vietnamese.Organisations.Find(id) is null
+        context.Organisations.Find(id) is null
             ? null
-            : CommitteeNames.PlaceOf(id, vietnamese.Organisations, paper.Date, entry.At);
+            : CommitteeNames.PlaceOf(id, context.Organisations, paper.Date, entry.At);
 
     /// <summary>Formats a date as Party papers do: days below 10 and months below 3 get a leading zero.</summary>
     private static string LongDay(DateOnly day) => FormattableString.Invariant($"ngày {day.Day:00} {LongMonth(day)}");

@@ -13,7 +13,7 @@ internal sealed record MinutesChange(DateOnly On, string? Row, FormChange Change
 
 /// <summary>Finds what was corrected on <see cref="ListMinutes"/>, in any of their cases that the reader may see.</summary>
 [Singleton]
-public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, MemberStore members, ViewContexts views)
+public sealed class MinutesCorrections(ListedCases listedCases, CaseStore cases, MemberStore members, ViewContexts views)
 {
     /// <summary>
     /// Each row needs a read of its case's history. Minutes with more rows show only the corrections of the case from
@@ -27,13 +27,13 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
         if (paper.LapsedOn is not null || !ListMinutes.IsListMinutes(paper, found.Definition))
             return [];
         var context = views.Context(reader, Language.Vietnamese);
-        var rows = await listed.OnAsync(paper, found.State, found.Definitions, reader, context);
+        var rows = await listedCases.RowsOfAsync(paper, found.State, found.Definitions, reader, context);
         var changes = new List<MinutesChange>();
         foreach (var row in rows.Where(row => rows.Length <= MaxRows || row.State.Id == found.State.Id))
         {
-            var ofRow = row.State.Id == found.State.Id ? found : await cases.FindAsync(reader.ForReads(), row.State.Id);
-            if (ofRow is not null)
-                changes.AddRange(await ListForRowAsync(row, ofRow, context));
+            var rowCase = row.State.Id == found.State.Id ? found : await cases.FindAsync(reader.ForReads(), row.State.Id);
+            if (rowCase is not null)
+                changes.AddRange(await ListForRowAsync(row, rowCase, context));
         }
         return [.. changes.Distinct().OrderBy(change => change.On)];
     }

@@ -26,7 +26,7 @@ internal sealed class MinutesMergeFields(
     private static readonly string[] Counts = [VoteSheetFields.For, VoteSheetFields.Against, VoteSheetFields.NoOpinion];
 
     /// <summary>One person cannot sign as both chair and minutes taker. The second line is then left for handwriting.</summary>
-    public void AddTaker()
+    public void AddMinutesTaker()
     {
         if (FormValue(VoteSheetFields.MinutesTaker).Whole != FormValue(VoteSheetFields.Chair).Whole)
             Put("minutes.taker", mergeFields.GetValueOrDefault(VoteSheetFields.MinutesTaker));
@@ -115,7 +115,7 @@ internal sealed class MinutesMergeFields(
         Put(
             "vote.form",
             IsOpenAtSitting
-                ? VoteSheetFields.OpenVoteAtSitting(step).Vi
+                ? VoteSheetFields.OpenVoteNameAtSitting(step).Vi
                 : mergeFields.GetValueOrDefault(VoteSheetFields.Form)
         );
         Put("vote.details", Details());
@@ -205,7 +205,7 @@ internal sealed class MinutesMergeFields(
             ["name"] = motion.Label.Vi,
             ["for"] = Value.GetValue(counted, "for").Print(),
             ["against"] = Value.GetValue(counted, "against").Print(),
-            ["noOpinion"] = Value.GetValue(counted, "noOpinion").Whole is > 0 and var silent ? silent : null,
+            ["noOpinion"] = Value.GetValue(counted, "noOpinion").Whole is > 0 and var noOpinion ? noOpinion : null,
             ["adopted"] = Value.GetValue(counted, "adopted").YesNo == true,
             ["entered"] = motion.HasCount(visit.Data),
         };

@@ -36,8 +36,8 @@ internal static class NumberAndDate
     private static JsonElement Rewrite(HumanStep step, JsonElement form, Func<string?, string?> dateFor)
     {
         var document = step.Issues!;
-        var whole = JsonSerializer.SerializeToNode(form) as JsonObject ?? [];
-        var papers = document.Rows is { } rows ? (whole[rows] as JsonArray ?? []).OfType<JsonObject>() : [whole];
+        var root = JsonSerializer.SerializeToNode(form) as JsonObject ?? [];
+        var papers = document.Rows is { } rows ? (root[rows] as JsonArray ?? []).OfType<JsonObject>() : [root];
         foreach (var paper in papers)
         {
             if (document.NumberField is { } number)
@@ -46,8 +46,8 @@ internal static class NumberAndDate
                 SetDate(paper, date);
         }
         if (document.DateField is null && step.EventDate is { } eventDate)
-            SetDate(whole, eventDate);
-        return JsonSerializer.SerializeToElement(whole);
+            SetDate(root, eventDate);
+        return JsonSerializer.SerializeToElement(root);
 
         void SetDate(JsonObject part, string field)
         {

@@ -3,8 +3,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>Names the committees to which a paper goes. It uses the tree of the paper's day, and the names known when the paper was made.</summary>
-/// <param name="home">the organisation of the case</param>
-internal sealed class PaperAddressees(CasePaper paper, OrganisationId home, OrganisationDirectory tree, Instant madeAt)
+/// <param name="caseOrganisation">the organisation of the case</param>
+internal sealed class PaperAddressees(CasePaper paper, OrganisationId caseOrganisation, OrganisationDirectory tree, Instant madeAt)
 {
     public AddresseeNames Names(Competence? competence) =>
         new(Grassroots, Between, Decider(competence)) { AboveDecider = AboveDecider(competence) };
@@ -34,9 +34,9 @@ internal sealed class PaperAddressees(CasePaper paper, OrganisationId home, Orga
         competence is null ? null : tree.AncestorsAt(competence.Decider, paper.Date).Select(Committee).FirstOrDefault();
 
     private OrganisationId[] Ancestors =>
-        field ??= tree.Find(home) is null ? [] : [.. tree.AncestorsAt(home, paper.Date)];
+        field ??= tree.Find(caseOrganisation) is null ? [] : [.. tree.AncestorsAt(caseOrganisation, paper.Date)];
 
     private bool IsGrassroots(OrganisationId id) => OrganisationTypes.IsGrassroots(tree.TypeAt(id, paper.Date));
 
-    private string Committee(OrganisationId id) => CommitteeNames.GetName(tree.Get(id).Named(madeAt).Name);
+    private string Committee(OrganisationId id) => CommitteeNames.GetName(tree.Get(id).WithNameAt(madeAt).Name);
 }

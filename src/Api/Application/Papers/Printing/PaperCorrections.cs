@@ -130,7 +130,7 @@ public sealed class PaperCorrections(
             .Entries.First(entry => entry.Number == correctedIn)
             .Events.OfType<RegisterChanged>()
             .SelectMany(change => change.Effects);
-        var stateBefore = PaperPrinter.AsOf(found.Entries, correctedIn - 1);
+        var stateBefore = PaperPrinter.StateAfterEntry(found.Entries, correctedIn - 1);
         return stateBefore.Visits.ContainsKey(step.Step)
             ? await new CorrectedPrint(printer, found, reader).DifferenceAsync(paper, step, stateBefore, effects)
             : null;
@@ -146,14 +146,14 @@ public sealed class PaperCorrections(
     {
         if (paper is not { Definition.List: true, Number: { } number })
             return [];
-        var issuing = await laterPapers.CasesAsync(paper.Issuer, paper.Definition.Code, number, paper.Date);
-        if (issuing.Count == 0 || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
+        var issuingCases = await laterPapers.CasesAsync(paper.Issuer, paper.Definition.Code, number, paper.Date);
+        if (issuingCases.Count == 0 || context.Organisations.PathPrefixAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
 
         if (found.State.CampaignAt(paper.Issuer, context.Organisations, paper.Date) is { Case: var campaign })
-            issuing = [.. issuing.Intersect(await subCases.CasesWithinAsync(campaign, path))];
+            issuingCases = [.. issuingCases.Intersect(await subCases.CasesWithinAsync(campaign, path))];
         var others = new List<FoundCase>();
-        foreach (var id in issuing)
+        foreach (var id in issuingCases)
             if (id != found.State.Id && await cases.FindAsync(reader.ForReads(), id) is { } other)
                 others.Add(other);
         return others;

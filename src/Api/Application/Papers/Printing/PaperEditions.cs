@@ -50,13 +50,13 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue cat
 
         public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Detect(files);
 
-        public ReferenceData ApplyTo(ReferenceData data) => dataCache.GetValue(data, WithOwnRules);
+        public ReferenceData ApplyTo(ReferenceData data) => dataCache.GetValue(data, WithEditionRules);
 
-        private ReferenceData WithOwnRules(ReferenceData data) =>
+        private ReferenceData WithEditionRules(ReferenceData data) =>
             data with
             {
-                Rules = files.Rules.Over(data.Overrides),
-                Competence = files.Competence.Over(data.Overrides),
+                Rules = files.Rules.WithOverrides(data.Overrides),
+                Competence = files.Competence.ApplyOverrides(data.Overrides),
             };
     }
 }

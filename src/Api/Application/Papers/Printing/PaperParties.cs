@@ -15,7 +15,7 @@ internal static partial class PaperParties
 
     /// <summary>Leaves the sender out of the addressees. If it is the only one, it becomes a blank.</summary>
     public static string WithoutAddressee(string printed, string sender) =>
-        Addressees().Replace(printed, line => Without(line.Value, sender));
+        Addressees().Replace(printed, line => RemoveSender(line.Value, sender));
 
     /// <summary>Leaves a name to be written by hand wherever a signature takes it from one of these fields.</summary>
     public static string WithoutSigner(string printed, string name, IReadOnlySet<string> fields) =>
@@ -31,7 +31,7 @@ internal static partial class PaperParties
                 return html;
             });
 
-    private static string Without(string line, string sender)
+    private static string RemoveSender(string line, string sender)
     {
         foreach (var place in BlankMarks.List(line).Where(place => FreePassages.PlainText(place.Html) == sender))
         {
@@ -46,9 +46,9 @@ internal static partial class PaperParties
             if (isFirst && isLast)
                 return before + BlankMarks.Emptied(line, place) + after;
             if (isFirst && trailing is not null)
-                return Without(before + after[trailing.Length..], sender);
+                return RemoveSender(before + after[trailing.Length..], sender);
             if (leading is not null && (isLast || trailing is not null))
-                return Without(before[..^leading.Length] + after, sender);
+                return RemoveSender(before[..^leading.Length] + after, sender);
         }
         return line;
     }

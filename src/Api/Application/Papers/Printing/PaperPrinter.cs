@@ -87,7 +87,7 @@ public sealed class PaperPrinter(
     CaseDryRun dryRuns,
     ViewContexts views,
     PaperEditions editions,
-    ListedCases listed,
+    ListedCases listedCases,
     Namesakes namesakes,
     ReferenceDataCache referenceData
 )
@@ -183,7 +183,7 @@ public sealed class PaperPrinter(
             return 0;
         var context = views.Context(reader, Language.Vietnamese);
         return (
-            await listed.OnAsync(paper, AsOf(found.Entries, paper.Entry), found.Definitions, reader, context)
+            await listedCases.RowsOfAsync(paper, StateAfterEntry(found.Entries, paper.Entry), found.Definitions, reader, context)
         ).Length;
     }
 
@@ -207,12 +207,12 @@ public sealed class PaperPrinter(
         ImmutableArray<ListedCase>? draftRows = null
     )
     {
-        var state = AsOf(found.Entries, paper.Entry);
+        var state = StateAfterEntry(found.Entries, paper.Entry);
         var definition = found.Definition;
         var paperEntry = EntryOf(paper, found);
         var dataAtEntry = referenceData.Current.AsEnteredUntil(paperEntry.At);
-        var number = isTrial ? editions.Current : stored?.Edition ?? editions.GetNumber(paperEntry.At);
-        var (edition, catalogue, editionData) = await editions.OpenAsync(number, dataAtEntry);
+        var editionNumber = isTrial ? editions.Current : stored?.Edition ?? editions.GetNumber(paperEntry.At);
+        var (edition, catalogue, editionData) = await editions.OpenAsync(editionNumber, dataAtEntry);
         var templates = catalogue
             .On(editionData.Overrides, paper.Date)
             .For(WithOriginalWording(paper, found), definition);
@@ -229,18 +229,18 @@ public sealed class PaperPrinter(
             Members = people,
         };
 
-        var areMinutes = ListMinutes.IsListMinutes(paper, definition);
+        var isListMinutes = ListMinutes.IsListMinutes(paper, definition);
         // the other rows of such minutes have their corrections, so this case's row gets them too
-        if (areMinutes)
+        if (isListMinutes)
             state = MinutesCorrections
                 .ListOfStep(found, paper.Step, paper.Entry)
                 .Aggregate(state, (corrected, later) => later.Correction.ApplyTo(corrected));
         var rows = paper.Definition.List
-            ? draftRows ?? await listed.OnAsync(paper, state, found.Definitions, reader, context)
+            ? draftRows ?? await listedCases.RowsOfAsync(paper, state, found.Definitions, reader, context)
             : [];
-        var revision = await editions.RevisionOfAsync(number);
+        var revision = await editions.RevisionOfAsync(editionNumber);
         var namedAt = paperEntry.At;
-        if (areMinutes)
+        if (isListMinutes)
         {
             PersonId[] named =
             [
@@ -261,10 +261,10 @@ public sealed class PaperPrinter(
         // correct the names after sorting, so that each row keeps the number that it has on an earlier print
         if (namedAt != paperEntry.At)
             rows = await WithNamesAtAsync(rows, namedAt);
-        var distinct = await DistinctNamesAsync(revision, people, state, rows, found, namedAt);
+        var distinctNames = await DistinctNamesAsync(revision, people, state, rows, found, namedAt);
         context = context with
         {
-            Namesakes = revision < MergeFieldRevision.Namesakes ? NamesakeGroups.None : distinct.Groups,
+            Namesakes = revision < MergeFieldRevision.Namesakes ? NamesakeGroups.None : distinctNames.Groups,
         };
         var printsQuotas = paper.Definition.List && templates.Contains(paper.Definition.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
@@ -275,7 +275,7 @@ public sealed class PaperPrinter(
             Comments = MergeFieldBuilder.CommentsIn(found.Entries, paper.Entry),
             WrittenVotes = WrittenVoteRequest.ListByStep(found.Entries, paper.Entry),
             Revision = revision,
-            Namesakes = distinct,
+            Namesakes = distinctNames,
             GivesBirthDate = templates.Contains(paper.Definition.Template, "{{subject.birthDate}}"),
             Amended = paper.Definition.List
                 ? VoidRows.AmendedBy(paper, CasePapers.List(found.Entries, definition, context), rows)
@@ -285,19 +285,19 @@ public sealed class PaperPrinter(
             Listed = [.. rows.Select(row => row.State.Subject.Person).OfType<PersonId>()],
             Issued = MergeFieldBuilder.IssuedIn(found.Entries),
             Missing = paper.Definition.List
-                ? await listed.ExcludedAsync(paper, state, found.Definitions, reader, context, revision)
+                ? await listedCases.ExcludedAsync(paper, state, found.Definitions, reader, context, revision)
                 : [],
-            Quotas = printsQuotas ? await listed.QuotasAsync(paper, state, definition, rows, reader, context) : [],
+            Quotas = printsQuotas ? await listedCases.QuotasAsync(paper, state, definition, rows, reader, context) : [],
         };
-        var earlier = EarlierMergeFields.AppliesTo(edition.Name)
+        var earlierFields = EarlierMergeFields.AppliesTo(edition.Name)
             ? new EarlierMergeFields(edition.Name, paper, state, context)
             : null;
-        if ((stored?.Signature ?? await SignatureAsync(earlier, paperEntry.At)) is { } signature)
+        if ((stored?.Signature ?? await SignatureAsync(earlierFields, paperEntry.At)) is { } signature)
             builder.Signature = signature;
         if (stored?.Head is { } head)
             builder.Head = head;
         var mergeFields = builder.Build();
-        earlier?.Restore(mergeFields, builder, definition, rows);
+        earlierFields?.Restore(mergeFields, builder, definition, rows);
         return new(
             builder,
             mergeFields,
@@ -320,7 +320,7 @@ public sealed class PaperPrinter(
                 citations
             )
             {
-                Namesakes = distinct,
+                Namesakes = distinctNames,
                 // every edition before the revision Namesakes worded its rows as OneIdentity does
                 Revision = revision < MergeFieldRevision.Namesakes ? MergeFieldRevision.OneIdentity : revision,
             };
@@ -333,9 +333,9 @@ public sealed class PaperPrinter(
     {
         var subjects = rows.Select(row => row.State.Subject.Person).OfType<PersonId>().Distinct();
         var names = await members.NamesAsync([.. subjects], at);
-        return [.. rows.Select(AsThen)];
+        return [.. rows.Select(WithNameAtThatTime)];
 
-        ListedCase AsThen(ListedCase row) =>
+        ListedCase WithNameAtThatTime(ListedCase row) =>
             row.State.Subject is { Person: { } person } subject && names.TryGetValue(person, out var name)
                 ? row with
                 {
@@ -407,7 +407,7 @@ public sealed class PaperPrinter(
         if (holder is null)
             return new(post, null);
         var names = await members.NamesAsync([holder.Person], madeAt);
-        return new(post, PersonNames.Written(names.GetValueOrDefault(holder.Person) ?? holder.Name));
+        return new(post, PersonNames.FixCapitalisation(names.GetValueOrDefault(holder.Person) ?? holder.Name));
     }
 
     private static CaseEntry EntryOf(CasePaper paper, FoundCase found)
@@ -419,8 +419,8 @@ public sealed class PaperPrinter(
     }
 
     /// <summary>Returns the case as it was after an entry, with only the data that papers use. Tokens and tasks are ignored.</summary>
-    internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
-        CaseEntry.Fold(
+    internal static CaseState StateAfterEntry(IEnumerable<CaseEntry> entries, int number) =>
+        CaseEntry.Replay(
             entries
                 .Where(entry => entry.Number <= number)
                 .Select(entry => entry with { Events = [.. entry.Events.Where(IsUsedByPapers)] })

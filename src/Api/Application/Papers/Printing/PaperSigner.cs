@@ -77,7 +77,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             if (IsOfCell)
                 return null;
             if (IsOfBoard)
-                return organisations.Find(paper.Issuer)?.BoardAt(paper.Date)?.Name ?? BoardName.Usual;
+                return organisations.Find(paper.Issuer)?.BoardAt(paper.Date)?.Name ?? BoardName.DefaultName;
             return PaperSeries.IsOfCommission(paper.Definition.Series) || IsByCommission ? Commission : null;
         }
     }

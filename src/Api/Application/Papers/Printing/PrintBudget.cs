@@ -27,7 +27,7 @@ internal sealed class PrintBudget : TextWriter
     public override Encoding Encoding => Encoding.Unicode;
 
     /// <summary>Counts the iterations of a repeat against the budget before the repeat starts.</summary>
-    public void Repeat(object? rows)
+    public void CountIterations(object? rows)
     {
         iterations += rows is IEnumerable list ? list.Cast<object>().Count() : 1;
         if (iterations > MaxIterations)

@@ -38,10 +38,10 @@ public sealed class RegisterSheets(CorrectedPeople people, FrozenPapers frozen)
     {
         if (!AreMadeFor(wanted.Paper, content))
             return [];
-        var changes = await people.EachOnAsync(wanted, content.Html, context);
-        var said = otherSheets.Select(CorrectedPeople.TextOf);
+        var changes = await people.ListChangesAsync(wanted, content.Html, context);
+        var otherSheetTexts = otherSheets.Select(CorrectedPeople.TextOf);
         var corrections = changes
-            .Where(row => !said.Any(text => CorrectedWords.HasBothValues(text, row.Change)))
+            .Where(row => !otherSheetTexts.Any(text => CorrectedWords.HasBothValues(text, row.Change)))
             .GroupBy(row => row.At, row => row.Change);
         var sheets = new List<CasePaper>();
         foreach (var sheet in corrections.Select(rows => SheetOf(wanted, rows.Key, [.. rows])))

@@ -87,7 +87,7 @@ internal static partial class ResultPhrases
         string NameIn(JsonElement row) =>
             names.GetName(
                 new(Value.GetValue(row, "member").Whole ?? 0),
-                PersonNames.Written(Value.GetValue(row, "name").Print())
+                PersonNames.FixCapitalisation(Value.GetValue(row, "name").Print())
             );
     }
 

@@ -30,7 +30,7 @@ internal static class ScoreMergeFields
                 _ => Value.From(part.Value).Print(),
             };
         if (recorded.TryGetProperty(Scores.Blocked, out var blocked))
-            mergeFields[Scores.Shut] = blocked
+            mergeFields[Scores.BarredPath] = blocked
                 .EnumerateArray()
                 .ToDictionary(row => Value.GetValue(row, Scores.Grade).Print(), _ => (object?)true);
         return mergeFields;

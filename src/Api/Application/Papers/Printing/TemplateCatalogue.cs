@@ -89,7 +89,7 @@ public sealed class TemplateSet(TemplateTexts texts, TemplateSet? fallback)
     /// </summary>
     public TemplateSet For(PrintedPaper paper, Definition definition)
     {
-        if (paper.OwnTextIn(definition) is not { } text)
+        if (paper.InlineTemplateIn(definition) is not { } text)
             return this;
         if (byWording.Count > MaxCachedWordings)
             byWording.Clear();
@@ -110,5 +110,5 @@ public sealed class TemplateSet(TemplateTexts texts, TemplateSet? fallback)
         TextOf(template).Contains(text, StringComparison.Ordinal) || fallback?.Contains(template, text) == true;
 
     private string NameOf(string? template) =>
-        template is not null && texts[template] is not null ? template : TemplateTexts.Plain;
+        template is not null && texts[template] is not null ? template : TemplateTexts.DefaultTemplate;
 }

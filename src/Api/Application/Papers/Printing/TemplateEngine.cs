@@ -34,14 +34,14 @@ internal sealed partial class TemplateEngine
         }
     );
     private readonly ConcurrentDictionary<string, Lazy<Compiled>> compiledByName = [];
-    private readonly HashSet<string> parts = [];
+    private readonly HashSet<string> registeredParts = [];
 
     /// <param name="isShipped">shipped templates are the fallback for an office's own, so they have no budget</param>
     public TemplateEngine(TemplateTexts texts, bool isShipped = false)
     {
         this.texts = texts;
         this.isShipped = isShipped;
-        handlebars.RegisterHelper(CountedRows, (_, arguments) => Count(arguments[0]));
+        handlebars.RegisterHelper(CountedRows, (_, arguments) => CountAgainstBudget(arguments[0]));
     }
 
     /// <summary>Adds the compile check for code that saves or tries a template. It compiles the template as for printing.</summary>
@@ -82,11 +82,11 @@ internal sealed partial class TemplateEngine
 
     private Compiled Compile(string name)
     {
-        if (texts.Fault(name) is { } fault)
+        if (texts.FindFault(name) is { } fault)
             return new(null, fault);
         try
         {
-            lock (parts)
+            lock (registeredParts)
                 return new(CompileWithParts(name), null);
         }
         // for an invalid template Handlebars throws exceptions of many types besides its own
@@ -98,19 +98,19 @@ internal sealed partial class TemplateEngine
 
     private HandlebarsTemplate<TextWriter, object, object> CompileWithParts(string name)
     {
-        foreach (var part in texts.Read(name)!.Parts.Where(part => !parts.Contains(part.Name)))
+        foreach (var part in texts.Read(name)!.Parts.Where(part => !registeredParts.Contains(part.Name)))
         {
             handlebars.RegisterTemplate(part.Name, CompileWithParts(part.Name));
-            parts.Add(part.Name);
+            registeredParts.Add(part.Name);
         }
         var text = BlankMarks.AddTo(name, texts[name]!);
         using var source = new StringReader(isShipped ? text : Repeat().Replace(text, $"{{{{#each ({CountedRows} $1)"));
         return handlebars.Compile(source);
     }
 
-    private static object? Count(object? rows)
+    private static object? CountAgainstBudget(object? rows)
     {
-        Budget.Value?.Repeat(rows);
+        Budget.Value?.CountIterations(rows);
         return rows;
     }
 

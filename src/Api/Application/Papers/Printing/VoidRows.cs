@@ -11,7 +11,7 @@ internal sealed record VoidRow(string Name, DateOnly Since, CasePaper? ReplacedB
 
 /// <summary>Finds the rows of a list whose cases were reopened or discarded since it was made.</summary>
 [Singleton]
-public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts views)
+public sealed class VoidRows(ListedCases listedCases, CaseStore cases, ViewContexts views)
 {
     /// <summary>Returns only rows that the reader may see. Empty if no row is left, because the paper is then void as a whole.</summary>
     internal async Task<List<VoidRow>> ListAsync(PaperInCase wanted, ViewContext context)
@@ -21,8 +21,8 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts v
         if (!paper.Definition.List || paper is { Number: null, LapsedOn: null })
             return [];
 
-        var stateAtIssue = PaperPrinter.AsOf(found.Entries, paper.Entry);
-        var others = await listed.OthersAsync(paper, stateAtIssue, found.Definitions, views.ProvinceReader(), context);
+        var stateAtIssue = PaperPrinter.StateAfterEntry(found.Entries, paper.Entry);
+        var others = await listedCases.OthersAsync(paper, stateAtIssue, found.Definitions, views.ProvinceReader(), context);
         var byIsListed = others.ToLookup(IsOnList);
         if (paper.LapsedOn is not null && !byIsListed[true].Any())
             return [];

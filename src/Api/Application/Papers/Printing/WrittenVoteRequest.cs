@@ -9,28 +9,28 @@ public sealed record WrittenVoteRequest(DateOnly SentOn, int Asked)
     /// <summary>Returns the request that led to each step's last completion, up to an entry.</summary>
     public static IReadOnlyDictionary<string, WrittenVoteRequest> ListByStep(IEnumerable<CaseEntry> entries, int upTo)
     {
-        var open = new HashSet<int>();
-        var ofWorkItem = new Dictionary<int, WrittenVoteRequest>();
-        var ofStep = new Dictionary<string, WrittenVoteRequest>();
+        var openRounds = new HashSet<int>();
+        var byWorkItem = new Dictionary<int, WrittenVoteRequest>();
+        var byStep = new Dictionary<string, WrittenVoteRequest>();
         foreach (var entry in entries.Where(entry => entry.Number <= upTo))
         foreach (var @event in entry.Events)
             switch (@event)
             {
                 // every answer changes the round too, but only the first change sends the question
                 case WrittenRoundChanged { Item: { InWriting: { } round } item }:
-                    if (open.Add(item.Id))
-                        ofWorkItem[item.Id] = new(entry.At.Day, round.Members.Length);
+                    if (openRounds.Add(item.Id))
+                        byWorkItem[item.Id] = new(entry.At.Day, round.Members.Length);
                     break;
                 case WrittenRoundChanged ended:
-                    open.Remove(ended.Item.Id);
+                    openRounds.Remove(ended.Item.Id);
                     break;
-                case WorkItemCompleted done when ofWorkItem.TryGetValue(done.WorkItem, out var request):
-                    ofStep[done.Step] = request;
+                case WorkItemCompleted done when byWorkItem.TryGetValue(done.WorkItem, out var request):
+                    byStep[done.Step] = request;
                     break;
                 case WorkItemCompleted done:
-                    ofStep.Remove(done.Step);
+                    byStep.Remove(done.Step);
                     break;
             }
-        return ofStep;
+        return byStep;
     }
 }

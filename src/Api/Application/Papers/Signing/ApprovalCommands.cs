@@ -92,24 +92,24 @@ public sealed class ApprovalCommands(
                 State = state,
                 Draft =
                     state == ApprovalState.Approved
-                        ? Approved(request.Draft, viewer, reason)
+                        ? AsApproved(request.Draft, viewer, reason)
                         : request.Draft with
                         {
                             Reason = reason,
                         },
             }
         );
-        var batch = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.Answering));
-        var stillWait = false;
+        var batch = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.BuildAnswerCall));
+        var areStillWaiting = false;
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
         {
-            stillWait = await SigningStore.AreWaitingAsync(transaction, requests);
-            return stillWait ? batch : new([], []);
+            areStillWaiting = await SigningStore.AreWaitingAsync(transaction, requests);
+            return areStillWaiting ? batch : new([], []);
         });
-        return stillWait ? refusal : NotWaiting;
+        return areStillWaiting ? refusal : NotWaiting;
     }
 
-    private static SubmittedDraft Approved(SubmittedDraft draft, Viewer by, string? reason) =>
+    private static SubmittedDraft AsApproved(SubmittedDraft draft, Viewer by, string? reason) =>
         draft.File is { } file
             ? draft with
             {

@@ -10,9 +10,9 @@ namespace Procedures.Api.Application.Papers.Signing;
 [Singleton]
 public sealed class ApprovalQueries(
     SigningStore signing,
-    WaitingDocuments waiting,
+    WaitingDocuments waitingDocuments,
     PaperDrafts drafts,
-    NationalQueries national,
+    NationalQueries nationalQueries,
     SignedFileStore files,
     CaseStore cases
 )
@@ -21,11 +21,11 @@ public sealed class ApprovalQueries(
     {
         if ((await signing.IssuersAsync()).Count == 0)
             return new(0, 0, 0);
-        var held = await signing.CountHeldAsync(viewer.ForReads());
+        var assignedByState = await signing.CountAssignedAsync(viewer.ForReads());
         return new(
             ToApprove: (await RequestsAsync(viewer)).Count,
-            Approved: held.GetValueOrDefault(ApprovalState.Approved),
-            Returned: held.GetValueOrDefault(ApprovalState.Returned)
+            Approved: assignedByState.GetValueOrDefault(ApprovalState.Approved),
+            Returned: assignedByState.GetValueOrDefault(ApprovalState.Returned)
         );
     }
 
@@ -44,9 +44,9 @@ public sealed class ApprovalQueries(
     {
         if ((await signing.IssuersAsync()).Count == 0)
             return null;
-        var (ready, _) = await waiting.TryAsync(viewer, key);
+        var (ready, _) = await waitingDocuments.DryRunAsync(viewer, key);
         return ready is null
-            ? await national.NoteAsync(viewer, key, ready: null, language)
+            ? await nationalQueries.NoteAsync(viewer, key, ready: null, language)
             : await FindAsync(viewer, ready, [key], language);
     }
 
@@ -66,7 +66,7 @@ public sealed class ApprovalQueries(
     )
     {
         if (await drafts.FindAsync(viewer, ready) is not { } draft)
-            return await national.NoteAsync(viewer, ready.Work, ready, language);
+            return await nationalQueries.NoteAsync(viewer, ready.Work, ready, language);
         var items = await signing.ItemsAsync(work.Select(key => key.Case));
         var submitted = items.GetValueOrDefault(ready.Work);
         var request = submitted is null ? null : await signing.FindAsync(submitted.Request);

@@ -51,26 +51,26 @@ public sealed class NumberedPapers(
             return null;
 
         var wholeCase = (await cases.FindAsync(ReadScope.ForSystem, id))!;
-        var readsAll = printed.Html == (await frozen.ReadAsync(paper, wholeCase, views.ProvinceReader())).Html;
-        var ended = await WhyNotInForceAsync(paper, printed.PartlyVoid);
+        var seesWholeText = printed.Html == (await frozen.ReadAsync(paper, wholeCase, views.ProvinceReader())).Html;
+        var whyNotInForce = await WhyNotInForceAsync(paper, printed.PartlyVoid);
         // a file from the national system is the original, and gets no further signature
         var nationalKey = NationalFiles.KeyOf(digests, paper.Issuer, paper.Definition.Code, paper.Number!, paper.Date);
         var isNational = await SignedFileStore.AnyAsync(database, nationalKey);
         var filesKey = isNational ? nationalKey : digests.Compute(paper.Issuer.ToString(), paper.Number!, printed.Html);
         var takesSignatures =
-            readsAll
+            seesWholeText
             && !isNational
-            && ended is null
+            && whyNotInForce is null
             && roots.AreConfigured
             && (await signing.IssuersAsync()).Contains(paper.Issuer);
         var organisations = views.Context(viewer, Language.Vietnamese).Organisations;
-        var signer = new PaperSigner(paper, PaperPrinter.AsOf(visibleCase.Entries, paper.Entry), organisations).Holder;
+        var signer = new PaperSigner(paper, PaperPrinter.StateAfterEntry(visibleCase.Entries, paper.Entry), organisations).Holder;
         return new(visibleCase.State, paper, printed)
         {
-            FilesKey = readsAll ? filesKey : null,
-            WhyNotInForce = ended,
+            FilesKey = seesWholeText ? filesKey : null,
+            WhyNotInForce = whyNotInForce,
             TakesSignatures = takesSignatures,
-            MayAccept = readsAll && ended is null && signer?.Person == viewer.Person,
+            MayAccept = seesWholeText && whyNotInForce is null && signer?.Person == viewer.Person,
             MayUpload =
                 takesSignatures
                 && (signer?.Person == viewer.Person || viewer.ManagesPapersOf(paper.Issuer, organisations)),

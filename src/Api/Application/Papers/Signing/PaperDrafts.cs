@@ -82,11 +82,11 @@ public sealed class PaperDrafts(
         && !Projection.ClassOf(step.Id, found.State.Class, found.Definition).IsNeedToKnow();
 
     /// <summary>Prints the one paper of a step without its number and date.</summary>
-    /// <param name="ofCases">one, or all cases of a list</param>
-    internal Task<string> PrintBlankAsync(Viewer viewer, IReadOnlyList<ReadyDocument> ofCases)
+    /// <param name="documents">one, or all cases of a list</param>
+    internal Task<string> PrintUnnumberedAsync(Viewer viewer, IReadOnlyList<ReadyDocument> documents)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        var issued = ofCases.Select(ready => AsIssued(ready, context)).ToList();
+        var issued = documents.Select(ready => AsIssued(ready, context)).ToList();
         var rows = issued.Select(row => ListedCase.From(row.After, row.Papers[0]));
         var (after, papers) = issued[0];
         return printer.PrintDraftAsync(papers[0], after, viewer, ListedCases.Sort(rows, papers[0].Date, context));

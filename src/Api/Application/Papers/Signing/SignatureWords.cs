@@ -105,7 +105,7 @@ internal static class SignatureWords
         bool IsNamed(string? name) =>
             name is not null
             && (
-                SameWords.Are(holder.Name, name)
+                SameWords.AreEqual(holder.Name, name)
                 || Ascii.IsValid(holder.Name) && TextFolding.Fold(holder.Name) == TextFolding.Fold(name)
             );
 

@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Papers.Signing;
 /// <summary>Checks a signed PDF against the original that was handed out, and keeps it. The program itself never signs.</summary>
 [Singleton]
 public sealed class SignedFiles(
-    NumberedPapers numbered,
+    NumberedPapers numberedPapers,
     SignedFileStore files,
     SigningRoots roots,
     SigningRemarks remarks,
@@ -32,9 +32,9 @@ public sealed class SignedFiles(
     );
 
     /// <summary>Null: the paper has no such signed file for the viewer.</summary>
-    public async Task<PaperPdf?> SignedAsync(Viewer viewer, CaseId id, string paper, string file) =>
+    public async Task<PaperPdf?> FindSignedAsync(Viewer viewer, CaseId id, string paper, string file) =>
         file != SignedFileStore.Original
-        && await numbered.FindAsync(viewer, id, paper) is { FilesKey: { } key } found
+        && await numberedPapers.FindAsync(viewer, id, paper) is { FilesKey: { } key } found
         && await files.ContentAsync(key, file) is { } content
             ? new($"{found.Printed.FileName} đã ký số", content)
             : null;
@@ -43,7 +43,7 @@ public sealed class SignedFiles(
     /// <param name="upload">read into memory before its exact size is checked, so limit the request too</param>
     public async Task<Refusal?> UploadAsync(Viewer viewer, CaseId id, string paper, Stream upload)
     {
-        if (await numbered.FindAsync(viewer, id, paper) is not { } found)
+        if (await numberedPapers.FindAsync(viewer, id, paper) is not { } found)
             return Refusals.NotFound;
         if (found is not { TakesSignatures: true, FilesKey: { } key })
             return SigningUnavailable;
@@ -70,7 +70,7 @@ public sealed class SignedFiles(
     public async Task<Refusal?> AcceptAsync(Viewer viewer, CaseId id, string paper, string file, string? reason)
     {
         if (
-            await numbered.FindAsync(viewer, id, paper) is not { FilesKey: { } key } found
+            await numberedPapers.FindAsync(viewer, id, paper) is not { FilesKey: { } key } found
             || (await files.ReportsAsync(key)).Select(SignedFileReport.Read).FirstOrDefault(stored => stored.Id == file)
                 is not { } report
         )
@@ -89,10 +89,10 @@ public sealed class SignedFiles(
         var content = JsonSerializer.SerializeToUtf8Bytes(acceptance, CaseJson.Options);
         var batch = new ManyCommands(
             [.. remarks.CreateCommands(found.Case, found.Paper.Step, viewer, remark)],
-            [files.Adding(acceptedKey, file, id, report: null, content)]
+            [files.BuildAddCall(acceptedKey, file, id, report: null, content)]
         );
         return await runner.RunUnlessAnyRefusedAsync(async transaction =>
-            await SignedFileStore.HasAsync(transaction, acceptedKey, file) ? new([], []) : batch
+            await SignedFileStore.HasFileAsync(transaction, acceptedKey, file) ? new([], []) : batch
         );
     }
 
@@ -114,7 +114,7 @@ public sealed class SignedFiles(
         var remark = $"Lưu bản ký số của văn bản số {found.Paper.Number}. Chữ ký số của: {names}.";
         var batch = new ManyCommands(
             [.. remarks.CreateCommands(found.Case, found.Paper.Step, viewer, remark)],
-            [files.Adding(found.FilesKey!, id, found.Case.Id, report, content)]
+            [files.BuildAddCall(found.FilesKey!, id, found.Case.Id, report, content)]
         );
         return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }

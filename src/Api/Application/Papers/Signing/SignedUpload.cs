@@ -16,7 +16,7 @@ internal static class SignedUpload
         await upload.CopyToAsync(buffer);
         if (buffer.Length > SignedFiles.MaxBytes)
             return Refusals.TooLarge(SignedFiles.MaxBytes);
-        return allowances.TryTake(by.Person, (int)buffer.Length) ? buffer.ToArray() : UploadAllowances.Spent;
+        return allowances.TryTake(by.Person, (int)buffer.Length) ? buffer.ToArray() : UploadAllowances.LimitReached;
     }
 
     /// <returns>the signers, in the order of signing</returns>

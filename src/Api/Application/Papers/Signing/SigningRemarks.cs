@@ -12,8 +12,8 @@ public sealed class SigningRemarks(ViewContexts views)
     /// <summary>A restricted step of an ordinary case gets no remark, because everybody who sees the case reads its remarks.</summary>
     public IEnumerable<(CaseId, Command)> CreateCommands(CaseState @case, string step, Viewer by, string text)
     {
-        var isSecretStep = Projection.ClassOf(step, @case.Class, views.Definition(@case)).IsNeedToKnow();
-        if (isSecretStep && !@case.Class.IsNeedToKnow())
+        var isRestrictedStep = Projection.ClassOf(step, @case.Class, views.Definition(@case)).IsNeedToKnow();
+        if (isRestrictedStep && !@case.Class.IsNeedToKnow())
             return [];
         var actor = Actors.FromViewer(by, @case.Organisation, views.Context(by, Language.Vietnamese));
         return [(@case.Id, new AddComment(text) { By = actor })];

@@ -85,7 +85,7 @@ public sealed class SigningRoots
                 certificates.Add(X509CertificateLoader.LoadCertificateFromFile(file));
             return true;
         }
-        catch (Exception unreadable) when (unreadable is CryptographicException || IsFaultOfFile(unreadable))
+        catch (Exception unreadable) when (unreadable is CryptographicException || IsFileError(unreadable))
         {
             return false;
         }
@@ -99,7 +99,7 @@ public sealed class SigningRoots
                 return lists;
             log.Log(levelOfFault, "Skipped {File}: it does not contain a revocation list.", file);
         }
-        catch (Exception unreadable) when (IsFaultOfFile(unreadable))
+        catch (Exception unreadable) when (IsFileError(unreadable))
         {
             log.Log(levelOfFault, unreadable, "Skipped the revocation list {File}: it cannot be read.", file);
         }
@@ -109,7 +109,7 @@ public sealed class SigningRoots
     private static string[] FilesAt(string path) =>
         Directory.Exists(path) ? Directory.GetFiles(path, "*", new EnumerationOptions()) : [path];
 
-    private static bool IsFaultOfFile(Exception fault) => fault is IOException or UnauthorizedAccessException;
+    private static bool IsFileError(Exception fault) => fault is IOException or UnauthorizedAccessException;
 
     private sealed record FileVersion(string Path, long Length, DateTime WrittenAt)
     {

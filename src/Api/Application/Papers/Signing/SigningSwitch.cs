@@ -73,7 +73,7 @@ public sealed class SigningSwitch(
         var context = views.Context(viewer, language);
         if (
             context.Organisations.Find(issuer) is null
-            || !viewer.Sees(context.Organisations.ReachAt(issuer, context.Today))
+            || !viewer.Sees(context.Organisations.PathPrefixAt(issuer, context.Today))
         )
             return null;
         var isOn = (await signing.IssuersAsync()).Contains(issuer);
@@ -110,7 +110,7 @@ public sealed class SigningSwitch(
         {
             var entry = new AuditLogEntry(Organisation: issuer, Other: before.Organisation.Name);
             await AuditLog.WriteAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
-            await transaction.CommitAsync([SigningStore.Switching(issuer, on, isNational)]);
+            await transaction.CommitAsync([SigningStore.BuildSwitchCall(issuer, on, isNational)]);
             return null;
         }
     }

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Papers.Signing;
 /// <summary>The clerk submits drafts to their signers. A text that is waiting or approved already is left as it is.</summary>
 [Singleton]
 public sealed class SubmitCommands(
-    WaitingDocuments waiting,
+    WaitingDocuments waitingDocuments,
     PaperDrafts drafts,
     SigningStore signing,
     IDatabase database
@@ -24,22 +24,22 @@ public sealed class SubmitCommands(
     /// <returns>null if all papers were submitted; otherwise the refusal, and none was submitted</returns>
     public async Task<Refusal?> SubmitAsync(Viewer viewer, IReadOnlyList<string?> items)
     {
-        var documents = await waiting.PickAsync(viewer, items);
+        var documents = await waitingDocuments.PickAsync(viewer, items);
         if (documents.IsRefused)
             return documents.Refusal;
 
         var obstacles = new PaperObstacles();
-        var rows = new List<Call>();
+        var calls = new List<Call>();
         foreach (var document in documents.Value)
         {
             var (caseDrafts, refusal) = await DraftsAsync(viewer, document);
             if (caseDrafts.Count == 0)
                 obstacles.Add(document, refusal ?? ApprovalNotNeeded);
             else
-                rows.AddRange(await RowsAsync(viewer, document, caseDrafts));
+                calls.AddRange(await BuildRequestCallsAsync(viewer, document, caseDrafts));
         }
-        if (obstacles.Refusal is null && rows.Count > 0)
-            await database.WriteAsync(rows);
+        if (obstacles.Refusal is null && calls.Count > 0)
+            await database.WriteAsync(calls);
         return obstacles.Refusal;
     }
 
@@ -53,7 +53,7 @@ public sealed class SubmitCommands(
         Refusal? firstRefusal = null;
         foreach (var key in document.Keys)
         {
-            var (ready, refusal) = await waiting.TryAsync(viewer, key);
+            var (ready, refusal) = await waitingDocuments.DryRunAsync(viewer, key);
             firstRefusal ??= refusal;
             if (ready is not null && await drafts.FindAsync(viewer, ready) is { } draft)
                 found.Add(draft);
@@ -61,7 +61,7 @@ public sealed class SubmitCommands(
         return (found.FindAll(draft => draft.Signer.Person == found[0].Signer.Person), firstRefusal);
     }
 
-    private async Task<IEnumerable<Call>> RowsAsync(
+    private async Task<IEnumerable<Call>> BuildRequestCallsAsync(
         Viewer viewer,
         WaitingDocument document,
         List<PaperDraft> caseDrafts
@@ -105,8 +105,8 @@ public sealed class SubmitCommands(
         );
         return
         [
-            signing.Adding(request),
-            .. caseDrafts.Select(draft => SigningStore.Linking(draft.Ready.Work, id, draft.Digest)),
+            signing.BuildAddCall(request),
+            .. caseDrafts.Select(draft => SigningStore.BuildLinkCall(draft.Ready.Work, id, draft.Digest)),
         ];
     }
 

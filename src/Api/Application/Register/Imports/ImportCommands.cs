@@ -31,7 +31,7 @@ public sealed class ImportCommands(
     PersonNumbers numbers,
     UnitPathStore paths,
     Rerouting rerouting,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     CaseClock clock
 )
 {
@@ -65,7 +65,7 @@ public sealed class ImportCommands(
     private MemberImports Members =>
         new(
             database,
-            reader.People(),
+            reader.CreateRegisterPeople(),
             new(referenceData.Current.Rules, referenceData.Current.Province, clock.Today),
             clock
         );
@@ -95,13 +95,13 @@ public sealed class ImportCommands(
             case UploadResult.TooLarge:
                 return ReadRefusals.TooLarge;
             case UploadResult.TooMuch:
-                return UploadAllowances.Spent;
+                return UploadAllowances.LimitReached;
             case UploadResult.Saved { File: { Size: > 0 } file }:
                 var answers = (await imports.LastAnswersAsync(kind, reach)).Where(IsRemembered).ToDictionary();
                 if (encoding is not null)
                     answers[EncodingQuestion.Id] = encoding;
                 if (reach == directory.StandaloneAt(clock.Today) && !directory.ChildrenAt(reach, clock.Today).Any())
-                    answers[MissingCells.QuestionId] = MissingCells.Create;
+                    answers[MissingCells.QuestionId] = MissingCells.CreateAnswer;
                 var number = await imports.AddAsync(
                     kind,
                     file,
@@ -114,7 +114,7 @@ public sealed class ImportCommands(
                 service.Wake();
                 return number;
             case UploadResult.Saved { File: var empty }:
-                await database.WriteAsync(FileStore.Dropping(empty.Id), cancel);
+                await database.WriteAsync(FileStore.BuildDeleteCalls(empty.Id), cancel);
                 return ReadRefusals.NoTable;
             default:
                 return ReadRefusals.NoTable;
@@ -178,8 +178,8 @@ public sealed class ImportCommands(
                 columns.ContainsKey(pair.Key) && pair.Value is not (ColumnMeanings.Own or ColumnMeanings.Ignore)
             )
             .SelectMany(pair => columns.Where(column => column.Value == pair.Value), (_, column) => column.Key);
-        var all = import.Answers.RemoveRange(replaced).SetItems(newAnswers);
-        if (!await imports.AnswerAsync(import, all, again: isAboutFile))
+        var mergedAnswers = import.Answers.RemoveRange(replaced).SetItems(newAnswers);
+        if (!await imports.AnswerAsync(import, mergedAnswers, readAgain: isAboutFile))
             return OutOfDate;
         if (isAboutFile)
             service.Wake();
@@ -197,9 +197,9 @@ public sealed class ImportCommands(
         if (import.State == ImportStates.Reading)
             return StillReading;
         await numbers.LoadAsync();
-        var needsRerouting = await GuardedAsync(viewer, async (transaction, guard) =>
+        var needsRerouting = await RunGuardedAsync(viewer, async (transaction, guard) =>
         {
-            var (act, locked, directory) = await BeginAsync(transaction, number);
+            var (auditEntry, locked, directory) = await LockAndReadAsync(transaction, number);
             if (locked.State is ImportStates.Confirmed or ImportStates.Undone)
                 return false;
             if (locked.State != ImportStates.Read)
@@ -208,32 +208,32 @@ public sealed class ImportCommands(
                 return OutOfDate;
             if (locked.Counts.ToWrite == 0)
                 return NothingToWrite;
-            if (!NewCellStore.StillFit(locked, directory, clock.Today))
+            if (!NewCellStore.CanStillCreate(locked, directory, clock.Today))
                 return TreeChanged;
             var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
                 locked.Kind == ListKind.Members
-                    ? await Members.ConfirmAsync(transaction, locked, act, directory)
+                    ? await Members.ConfirmAsync(transaction, locked, auditEntry, directory)
                     : await OrganisationImportStore.ConfirmAsync(transaction, locked, directory, clock.Now);
             var guarded = new GuardedImport(number, locked.Version);
             var title = new Text($"Nhập tệp {locked.FileName}", $"Import {locked.FileName}");
-            if (await CheckAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
+            if (await CheckTwoPersonRuleAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
                 return guardRefusal;
-            var confirming = await ImportStore.ConfirmingAsync(transaction, number, act, written.Outcome);
+            var confirmCall = await ImportStore.BuildConfirmCallAsync(transaction, number, auditEntry, written.Outcome);
             var detail = ImportWords.Written(locked.Kind, written.Outcome.Written, locked.Counts);
             await transaction.CommitAsync([
-                confirming,
+                confirmCall,
                 await AuditCallAsync(transaction, viewer, RegisterAudit.RegisterImported, locked, detail),
                 .. Rerouting.CallsFor(directory, written.After, clock.Today),
             ]);
             return written.After is not null;
         });
-        if (needsRerouting.Refusal == TreeChanged && await imports.AnswerAsync(import, import.Answers, again: true))
+        if (needsRerouting.Refusal == TreeChanged && await imports.AnswerAsync(import, import.Answers, readAgain: true))
             service.Wake();
         if (needsRerouting.IsRefused)
             return needsRerouting.Refusal;
         if (import.File is { } file)
-            await database.WriteAsync(FileStore.Dropping(file));
+            await database.WriteAsync(FileStore.BuildDeleteCalls(file));
         await AfterCommitAsync(import, needsRerouting.Value);
         return (await imports.FindAsync(number))!;
     }
@@ -246,9 +246,9 @@ public sealed class ImportCommands(
         if (await FindAsync(viewer, number) is not { } import)
             return Refusals.NotFound;
         await database.UpdateStaleStatisticsAsync(default);
-        var needsRerouting = await GuardedAsync(viewer, async (transaction, guard) =>
+        var needsRerouting = await RunGuardedAsync(viewer, async (transaction, guard) =>
         {
-            var (act, locked, directory) = await BeginAsync(transaction, number);
+            var (auditEntry, locked, directory) = await LockAndReadAsync(transaction, number);
             if (locked.State == ImportStates.Undone)
                 return false;
             if (locked.State != ImportStates.Confirmed)
@@ -256,15 +256,15 @@ public sealed class ImportCommands(
             var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
                 locked.Kind == ListKind.Members
-                    ? await Members.UndoAsync(transaction, locked, act, directory)
+                    ? await Members.UndoAsync(transaction, locked, auditEntry, directory)
                     : await OrganisationImportStore.UndoAsync(transaction, locked, directory);
             var guarded = new GuardedImportUndo(number);
             var title = new Text($"Hoàn tác việc nhập tệp {locked.FileName}", $"Undo the import of {locked.FileName}");
-            if (await CheckAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
+            if (await CheckTwoPersonRuleAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
                 return guardRefusal;
             var detail = ImportWords.Undone(locked.Kind, written.Outcome);
             await transaction.CommitAsync([
-                ImportStore.Undoing(number, act, written.Outcome),
+                ImportStore.BuildUndoCall(number, auditEntry, written.Outcome),
                 await AuditCallAsync(transaction, viewer, RegisterAudit.ImportUndone, locked, detail),
                 .. Rerouting.CallsFor(directory, written.After, clock.Today),
             ]);
@@ -314,8 +314,8 @@ public sealed class ImportCommands(
     }
 
     /// <summary>Runs one transaction under the two-person rule. Also returns whether open work must be re-routed.</summary>
-    private Task<Result<bool>> GuardedAsync(Viewer viewer, Func<ITransaction, AccessGuard, Task<Result<bool>>> write) =>
-        rule.GuardAsync(ActingUser.From(viewer), guard => database.RunAsync(
+    private Task<Result<bool>> RunGuardedAsync(Viewer viewer, Func<ITransaction, AccessGuard, Task<Result<bool>>> write) =>
+        twoPersonRule.GuardAsync(ActingUser.From(viewer), guard => database.RunAsync(
                 async transaction =>
                 {
                     await guard.BeginAsync(transaction);
@@ -325,7 +325,7 @@ public sealed class ImportCommands(
             ));
 
     /// <summary>Checks what the transaction has written so far against the two-person rule.</summary>
-    private static async Task<Refusal?> CheckAsync(
+    private static async Task<Refusal?> CheckTwoPersonRuleAsync(
         ITransaction transaction,
         AccessGuard guard,
         GuardedAct act,
@@ -344,19 +344,19 @@ public sealed class ImportCommands(
         return await guard.CheckAsync(transaction, act, change, new(title, [.. written.Bases, .. ofTree]));
     }
 
-    private async Task<(int Act, Import Import, OrganisationDirectory Directory)> BeginAsync(
+    private async Task<(int Act, Import Import, OrganisationDirectory Directory)> LockAndReadAsync(
         ITransaction transaction,
         int number
     )
     {
-        var act = await AuditLog.LockAsync(transaction);
+        var auditEntry = await AuditLog.LockAsync(transaction);
         var version = 0L;
         var import = (Import?)null;
         await transaction.ReadAsync(
-            ReferenceDataCache.ReadingVersion(read => version = read),
-            ImportStore.Reading(number, found => import = found)
+            ReferenceDataCache.BuildVersionQuery(read => version = read),
+            ImportStore.BuildFindQuery(number, found => import = found)
         );
-        return (act, import!, (await referenceData.GetAsync(version, transaction.ReadAsync)).Directory);
+        return (auditEntry, import!, (await referenceData.GetAsync(version, transaction.ReadAsync)).Directory);
     }
 
     private Task<Call> AuditCallAsync(ITransaction transaction, Viewer by, AuditAct act, Import import, Text detail)
@@ -366,7 +366,7 @@ public sealed class ImportCommands(
             Other: $"{import.Number}: {import.FileName}",
             Detail: detail.Vi
         );
-        return AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, act, entry);
+        return AuditLog.BuildAddCallsAsync(transaction, clock.Now, by.Person, by.Name, act, entry);
     }
 
     /// <summary>Updates the database's statistics, and re-routes open tasks if needed.</summary>
@@ -403,7 +403,7 @@ public sealed class ImportCommands(
             {
                 var line = MemberLineMatcher.Restore(row);
                 var found = await reader
-                    .People()
+                    .CreateRegisterPeople()
                     .FindAsync(line.PeopleToLoad, import.AsOf, queries => database.ReadAsync(default, queries));
                 var staged = matcher.Match(line, found, chosen);
                 if (staged is { State: RowState.New, Person: null })
@@ -417,7 +417,7 @@ public sealed class ImportCommands(
                 var choices = row.Remarks.Choices.Concat(remarks.Choices.IsDefault ? [] : remarks.Choices);
                 remarks = remarks with { Reason = isUnresolved ? remarks.Reason : row.Remarks.Reason, Choices = [.. choices.DistinctBy(choice => choice.Id)] };
                 staged = staged with { Line = ImportJson.Write(row.Line), RemarksJson = ImportJson.Write(remarks) };
-                calls.Add(staged.Replacing(import.Number));
+                calls.Add(staged.BuildReplaceCall(import.Number));
             }
         if (calls.Count > 0)
             await database.WriteAsync(calls);

@@ -108,7 +108,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         [
             .. (await imports.ListAsync(kind))
                 .Where(import => ImportPermissions.Covers(viewer, import, context.Organisations))
-                .Select(import => View(import, context)),
+                .Select(import => ViewOf(import, context)),
         ];
     }
 
@@ -117,7 +117,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         if (await commands.FindAsync(viewer, number) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        return View(found, context) with
+        return ViewOf(found, context) with
         {
             Sums = await ControlTotals.CompareAsync(imports, found, context.Organisations, context.Today) is { } sums
                 ? context.Say(sums)
@@ -144,7 +144,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         var context = views.Context(viewer, language);
         var directory = TreeOf(import, context);
         return new(
-            [.. lines.Select(line => View(line, import, directory, context))],
+            [.. lines.Select(line => ViewOf(line, import, directory, context))],
             next is { } more ? Cursor.Write(more.ToString(CultureInfo.InvariantCulture)) : null
         );
     }
@@ -163,7 +163,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                 .Order(StringComparer.Ordinal)
         )
             if (await ImportLineStore.FindAsync(database, number, place) is { State: not RowState.Conflict } line)
-                chosen.Add(View(line, import, directory, context));
+                chosen.Add(ViewOf(line, import, directory, context));
         return chosen;
     }
 
@@ -176,7 +176,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
     {
         if (await commands.FindAsync(viewer, number) is not { Kind: ListKind.Members, State: ImportStates.Read } import)
             return ([], 0);
-        var difference = await imports.NewMembersAsync(number);
+        var deltaByCell = await imports.NewMembersAsync(number);
         foreach (
             var change in (await ImportLineStore.ListAsync(database, number, RowState.Changed, 0, MaxMoves))
                 .Lines.SelectMany(line => line.Remarks.Changes)
@@ -189,27 +189,27 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         var context = views.Context(viewer, language);
         var effects = new List<ImportEffectView>();
         foreach (
-            var (cell, delta) in difference
+            var (cell, delta) in deltaByCell
                 .Where(pair => pair.Value != 0)
                 .OrderBy(pair => context.Organisations.Find(pair.Key)?.Code, StringComparer.Ordinal)
                 .Take(MaxCells)
         )
         {
             var created = NewCell(import, cell);
-            var members = created is null ? await imports.MembersOfAsync(cell) : 0;
+            var members = created is null ? await imports.CountMembersAsync(cell) : 0;
             effects.Add(new(created?.Name ?? context.OrganisationWithParents(cell), members, members + delta));
         }
-        return (effects, difference.Count(pair => pair.Value != 0));
+        return (effects, deltaByCell.Count(pair => pair.Value != 0));
 
         void Add(string? cell, int delta)
         {
             if (!int.TryParse(cell, CultureInfo.InvariantCulture, out var id))
                 return;
-            difference[new OrganisationId(id)] = difference.GetValueOrDefault(new OrganisationId(id)) + delta;
+            deltaByCell[new OrganisationId(id)] = deltaByCell.GetValueOrDefault(new OrganisationId(id)) + delta;
         }
     }
 
-    private static ImportView View(Import import, ViewContext context)
+    private static ImportView ViewOf(Import import, ViewContext context)
     {
         var head = import.Head;
         var columns = import.State is ImportStates.Read or ImportStates.Refused ? OrEmpty(head?.Columns) : [];
@@ -285,7 +285,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         return context.Organisations.Find(at) is null ? null : context.Organisation(at);
     }
 
-    private static ImportRowView View(
+    private static ImportRowView ViewOf(
         ImportLine line,
         Import import,
         OrganisationDirectory directory,
@@ -308,9 +308,9 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                 .. OrEmpty<FieldChange>(line.Remarks.Changes)
                     .Select(change => new ImportChangeView(
                         change.Field,
-                        context.Say(ImportWords.Field(change.Field, import.Kind)),
-                        ImportWords.Value(change.Field, change.Old, directory, context.Language),
-                        ImportWords.Value(change.Field, change.New, directory, context.Language)
+                        context.Say(ImportWords.FieldLabel(change.Field, import.Kind)),
+                        ImportWords.FormatValue(change.Field, change.Old, directory, context.Language),
+                        ImportWords.FormatValue(change.Field, change.New, directory, context.Language)
                     )),
             ],
             line.Remarks.Reason is { } reason ? context.Say(reason) : null,

@@ -132,13 +132,13 @@ public sealed class ImportReader(
         }
         var preview = new MemberPreview(
             database,
-            People(),
+            CreateRegisterPeople(),
             numbers,
             new MemberLineMatcher(current, numbers, file.Outline.NewCells, import.Reach, asOf, today),
             import
         );
         if (
-            await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel)
+            await preview.RunAsync(file, lines => imports.RecordProgressAsync(import, lines, cancel), cancel)
             is not var (memberCounts, memberHead, seen)
         )
             return;
@@ -148,7 +148,7 @@ public sealed class ImportReader(
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, memberCounts, memberHead, seen, cancel);
     }
 
-    public RegisterPeople People() =>
+    public RegisterPeople CreateRegisterPeople() =>
         new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
     /// <summary>
@@ -158,7 +158,7 @@ public sealed class ImportReader(
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);
-        var asks = !head.FirstRows.IsDefaultOrEmpty || !head.Questions.IsDefaultOrEmpty;
+        var hasQuestions = !head.FirstRows.IsDefaultOrEmpty || !head.Questions.IsDefaultOrEmpty;
         var isFinished = await imports.FinishAsync(
             import,
             ImportStates.Refused,
@@ -169,7 +169,7 @@ public sealed class ImportReader(
             0,
             cancel
         );
-        if (isFinished && !asks && import.File is { } file)
+        if (isFinished && !hasQuestions && import.File is { } file)
             await imports.DropFileAsync(import.Number, file, cancel);
     }
 }

@@ -21,7 +21,7 @@ internal static class ImportWords
             $"Undid changes to {Plural.Format(outcome.TakenBack, EnglishNoun(kind))}, kept {Numbers.Format(outcome.KeptCount).En}"
         );
 
-    public static Text Field(string field, ListKind kind) =>
+    public static Text FieldLabel(string field, ListKind kind) =>
         field switch
         {
             LineComparison.Name when kind == ListKind.Organisations => new("Tên", "Name"),
@@ -51,7 +51,7 @@ internal static class ImportWords
         };
 
     /// <summary>A value as people write it.</summary>
-    public static string? Value(string field, string? value, OrganisationDirectory directory, Language language) =>
+    public static string? FormatValue(string field, string? value, OrganisationDirectory directory, Language language) =>
         (field, value) switch
         {
             (_, null) => null,
@@ -68,12 +68,12 @@ internal static class ImportWords
             (OrganisationMatching.Area, "urban") => language.Say("đô thị", "urban"),
             (OrganisationMatching.Area, "rural") => language.Say("nông thôn", "rural"),
             (OrganisationMatching.Area, "mountain") => language.Say("miền núi", "mountainous"),
-            (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, language))),
-            (LineComparison.Mark, _) => Mark(value).In(language),
+            (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => FlagLabel(flag, language))),
+            (LineComparison.Mark, _) => MarkLabel(value).In(language),
             _ => value,
         };
 
-    private static string Flag(string flag, Language language) =>
+    private static string FlagLabel(string flag, Language language) =>
         flag switch
         {
             OrganisationFlags.EthnicMinority => language.Say("đồng bào dân tộc thiểu số", "ethnic minority"),
@@ -85,7 +85,7 @@ internal static class ImportWords
             _ => flag,
         };
 
-    private static Text Mark(string mark) =>
+    private static Text MarkLabel(string mark) =>
         mark switch
         {
             ListedMember.Exempt => new("miễn sinh hoạt", "excused"),

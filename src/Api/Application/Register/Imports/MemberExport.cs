@@ -20,7 +20,7 @@ namespace Procedures.Api.Application.Register.Imports;
 public sealed class MemberExport(
     ReferenceDataCache referenceData,
     MemberStore members,
-    ListedMemberStore listed,
+    ListedMemberStore listedMembers,
     CaseClock clock
 ) : IListExport
 {
@@ -64,8 +64,8 @@ public sealed class MemberExport(
             filter[ListFilter.SearchParameter],
             state
         );
-        memberFilter = DetailAccess.Searching(memberFilter, detail, viewer, directory);
-        var ownDetails = await listed.OwnDetailsAsync(
+        memberFilter = DetailAccess.WithDetailSearch(memberFilter, detail, viewer, directory);
+        var customDetails = await listedMembers.CustomColumnIdsAsync(
             () => members.AllAsync(scope, memberFilter, cancel),
             clock.Today,
             cancel
@@ -78,9 +78,9 @@ public sealed class MemberExport(
                 .. SampleFiles.Members.Where(column =>
                     column.Title != PersonalId && (withCards || column.Title != CardNumber)
                 ),
-                .. ownDetails.Select(SampleFiles.DetailColumn),
+                .. customDetails.Select(SampleFiles.DetailColumn),
             ],
-            RowsAsync(scope, memberFilter, withCards, ownDetails, cancel)
+            RowsAsync(scope, memberFilter, withCards, customDetails, cancel)
         )
         {
             Filters =
@@ -113,7 +113,7 @@ public sealed class MemberExport(
         ReadScope scope,
         MemberFilter filter,
         bool withCards,
-        string[] ownDetails,
+        string[] customDetails,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
@@ -121,8 +121,8 @@ public sealed class MemberExport(
         var today = clock.Today;
         var people = await members.AllAsync(scope, filter, cancel);
         var cells = new Dictionary<OrganisationId, ListedCell>();
-        var row = new SheetValue[SampleFiles.Members.Count - (withCards ? 1 : 2) + ownDetails.Length];
-        string[] details = [.. MemberDetails.KnownIds, .. ownDetails];
+        var row = new SheetValue[SampleFiles.Members.Count - (withCards ? 1 : 2) + customDetails.Length];
+        string[] details = [.. MemberDetails.KnownIds, .. customDetails];
         await foreach (var member in Paged.AllAsync(ReadPageAsync, cancel))
         {
             if (!cells.TryGetValue(member.Record.Cell, out var cell))
@@ -139,7 +139,7 @@ public sealed class MemberExport(
             var first = cursor is null ? 0 : int.Parse(cursor, CultureInfo.InvariantCulture);
             var end = Math.Min(first + ListedMemberStore.MaxAtOnce, people.Length);
             return new(
-                await listed.ListAsync(people[first..end], today, cancel),
+                await listedMembers.ListAsync(people[first..end], today, cancel),
                 end < people.Length ? end.ToString(CultureInfo.InvariantCulture) : null
             );
         }
@@ -174,13 +174,13 @@ public sealed class MemberExport(
         row[column++] = member.DecisionDate;
         row[column++] = member.Joined;
         row[column++] = member.OfficialDate;
-        row[column++] = StateWords(member);
-        row[column++] = cell.Name is null ? null : PostWords(member, cell.Above, directory, today);
+        row[column++] = DescribeState(member);
+        row[column++] = cell.Name is null ? null : DescribePost(member, cell.Above, directory, today);
         row[column] = listed.Email;
     }
 
     /// <summary>Returns the state and the marks in the words that lists use.</summary>
-    internal static string StateWords(MemberRecord member) =>
+    internal static string DescribeState(MemberRecord member) =>
         string.Join(
             ", ",
             new[]
@@ -195,7 +195,7 @@ public sealed class MemberExport(
         );
 
     /// <summary>Returns the member's post in the cell or in the committee above it. A list can name no other posts.</summary>
-    private static string? PostWords(
+    private static string? DescribePost(
         MemberRecord member,
         OrganisationId? above,
         OrganisationDirectory directory,
@@ -210,8 +210,8 @@ public sealed class MemberExport(
                     (Roles.CellDeputy, true, _) => "Phó bí thư chi bộ",
                     (Roles.CommitteeSecretary, _, true) => "Bí thư Đảng ủy",
                     (Roles.StandingDeputySecretary, _, true) => "Phó bí thư thường trực Đảng ủy",
-                    (var own, var inCell, var isAbove) when (inCell || isAbove) && !Roles.Shipped.IsKnown(own) =>
-                        directory.Roles.NameOf(own),
+                    (var customRole, var inCell, var isAbove) when (inCell || isAbove) && !Roles.Shipped.IsKnown(customRole) =>
+                        directory.Roles.NameOf(customRole),
                     _ => null,
                 }
             )

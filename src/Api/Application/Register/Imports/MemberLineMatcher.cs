@@ -86,7 +86,7 @@ internal sealed class MemberLineMatcher(
     /// <summary>The date on which the register's history begins.</summary>
     public DateOnly RegisterStart { get; set; } = asOf;
 
-    public Func<OrganisationId, bool> Within(OrganisationId above)
+    public Func<OrganisationId, bool> WithinPredicate(OrganisationId above)
     {
         if (above == directory.Root)
             return _ => true;
@@ -95,11 +95,11 @@ internal sealed class MemberLineMatcher(
     }
 
     /// <summary>Returns the prefix of the paths of an organisation and all below it.</summary>
-    public string ReachOf(OrganisationId above) => directory.ReachAt(above, today);
+    public string ReachOf(OrganisationId above) => directory.PathPrefixAt(above, today);
 
     public SoughtPerson SoughtBy(MemberLine line)
     {
-        var (personal, card) = (numbers.Personal(line.PersonalId), numbers.Card(line.CardNumber));
+        var (personal, card) = (numbers.HashPersonalNumber(line.PersonalId), numbers.HashCardNumber(line.CardNumber));
         var keys = PersonNumbers.Keys(line.Name, line.BirthDate, line.MemberNumber, personal, card);
         return new(line.Name, line.MemberNumber, keys);
     }
@@ -128,14 +128,14 @@ internal sealed class MemberLineMatcher(
             ? FoundPerson.Nobody
             : known.Find(number, keys, line.Cells);
         var fault = line.Faults.FirstOrDefault(problem => RequiredFields.Contains(problem.Field));
-        var counts = line.Skipped is null && fault is null;
-        var hasUsedNumber = counts && !known.TryClaimNumber(keys.Number, found);
+        var isImportable = line.Skipped is null && fault is null;
+        var hasUsedNumber = isImportable && !known.TryClaimNumber(keys.Number, found);
         if (hasUsedNumber)
         {
             listed = listed with { MemberNumber = null };
             keys = keys with { Number = 0 };
         }
-        if (counts && found.By == FoundBy.Nobody)
+        if (isImportable && found.By == FoundBy.Nobody)
             known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
         return new(number, line.At, listed, keys.Personal, keys.Card, line.CellWords, found)
         {
@@ -143,7 +143,7 @@ internal sealed class MemberLineMatcher(
             PostAt = line.PostAt,
             PostWords = line.PostWords,
             Fault = fault?.Words,
-            Skipped = line.Skipped is { } skipReason ? SkipReasons.Words(skipReason) : null,
+            Skipped = line.Skipped is { } skipReason ? SkipReasons.Describe(skipReason) : null,
             Notes =
             [
                 .. line
@@ -207,7 +207,7 @@ internal sealed class MemberLineMatcher(
                     RowState.Conflict,
                     IdentityQuestion(candidates, register, listed),
                     [
-                        .. candidates.Select(person => Candidate(person, register[person])),
+                        .. candidates.Select(person => ChoiceForCandidate(person, register[person])),
                         new(RowChoice.New, new("Là người mới", "Add as a new person")),
                     ]
                 );
@@ -266,7 +266,7 @@ internal sealed class MemberLineMatcher(
             );
         if (!IsWithin(cell))
             return WithState(line, staged, RowState.Error, CellOutOfReach);
-        var record = listed.Begin(default, cell, rules.ProbationMonths);
+        var record = listed.CreateRecord(default, cell, rules.ProbationMonths);
         if (rules.FaultsOf(null, record).FirstOrDefault() is { } fault)
             return WithState(line, staged, RowState.Error, fault.Sentence);
         return staged with
@@ -274,11 +274,11 @@ internal sealed class MemberLineMatcher(
             State = RowState.New,
             Organisation = cell,
             Record = record,
-            UnitPath = Path(cell),
+            UnitPath = PathOf(cell),
             Email = listed.Email,
             RemarksJson = RemarksJsonOf(line, [], null, []),
-            ValidFrom = HistoryBegins(record),
-            Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardOf(listed.CardNumber),
+            ValidFrom = HistoryStartOf(record),
+            Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardJsonOf(listed.CardNumber),
         };
     }
 
@@ -286,12 +286,12 @@ internal sealed class MemberLineMatcher(
     /// The history begins on the day of the list. For a probationary member it begins at admission, but not before the register's first
     /// day.
     /// </summary>
-    private DateOnly HistoryBegins(MemberRecord record)
+    private DateOnly HistoryStartOf(MemberRecord record)
     {
         if (record is not { State: MemberStates.Probationary, JoinDate: { } joined })
             return AsOf;
-        var known = joined > RegisterStart ? joined : RegisterStart;
-        return known < AsOf ? known : AsOf;
+        var earliest = joined > RegisterStart ? joined : RegisterStart;
+        return earliest < AsOf ? earliest : AsOf;
     }
 
     public static StagedLine WithPersonId(StagedLine line, PersonId person) =>
@@ -352,7 +352,7 @@ internal sealed class MemberLineMatcher(
             return WithState(line, staged, RowState.Error, CellOutOfReach);
         if (rules.FaultsOf(known.Known.Record, record).FirstOrDefault() is { } fault)
             return WithState(line, staged, RowState.Error, fault.Sentence);
-        var card = compared.Changes.Any(change =>
+        var changesCardOrId = compared.Changes.Any(change =>
             change.Field is LineComparison.CardNumber or LineComparison.PersonalId
         );
         return staged with
@@ -364,10 +364,10 @@ internal sealed class MemberLineMatcher(
                     ? RowState.New
                     : RowState.Changed,
             Record = record,
-            UnitPath = Path(record.Cell),
+            UnitPath = PathOf(record.Cell),
             ValidFrom = AsOf,
             Email = line.Listed.Email,
-            Card = card ? RegisterPeople.CardOf(line.Listed.CardNumber ?? known.Known.CardNumber) : null,
+            Card = changesCardOrId ? RegisterPeople.CardJsonOf(line.Listed.CardNumber ?? known.Known.CardNumber) : null,
             PersonalKey = line.Personal != 0 ? line.Personal : known.PersonalKey,
             CardKey = line.Card != 0 ? line.Card : known.CardKey,
         };
@@ -390,7 +390,7 @@ internal sealed class MemberLineMatcher(
                 $"Có phải cùng một người, trong sổ sinh ngày {born}? Nếu phải, ngày sinh sẽ theo tệp.",
                 $"Is this the same person as the one born on {born} in the register? If so, the date will follow the file."
             );
-        return SameWords.Are(record.Name, listed.Name)
+        return SameWords.AreEqual(record.Name, listed.Name)
             ? new(
                 $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",
                 $"Is this the same person, transferred from {directory.LabelOf(record.Cell).En}?"
@@ -401,7 +401,7 @@ internal sealed class MemberLineMatcher(
             );
     }
 
-    private RowChoice Candidate(PersonId person, FoundInRegister found) =>
+    private RowChoice ChoiceForCandidate(PersonId person, FoundInRegister found) =>
         RowChoice.From(
             person,
             new(
@@ -427,7 +427,7 @@ internal sealed class MemberLineMatcher(
 
     private bool IsWithin(OrganisationId cell) => reach == directory.Root || directory.IsWithin(cell, reach, today);
 
-    private string Path(OrganisationId cell)
+    private string PathOf(OrganisationId cell)
     {
         if (!paths.TryGetValue(cell, out var path))
             paths.Add(
@@ -477,7 +477,7 @@ internal static class SkipReasons
         Gone = "gone",
         Example = "example";
 
-    public static Text Words(string skipReason) =>
+    public static Text Describe(string skipReason) =>
         skipReason switch
         {
             Twice => new("Giống hệt một dòng ở trên.", "Duplicate of an earlier row."),

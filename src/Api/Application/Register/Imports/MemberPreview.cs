@@ -28,7 +28,7 @@ internal sealed class MemberPreview(
     private readonly HashSet<long> newCards = [];
     private readonly HashSet<string> unclearCells = [];
     private readonly List<ReadQuestion> postQuestions = [];
-    private readonly List<string> similar = [];
+    private readonly List<string> similarRows = [];
     private readonly List<(int Earlier, StagedLine Later)> duplicates = [];
 
     /// <summary>Returns null if the import was abandoned, or another host has taken it over.</summary>
@@ -66,7 +66,7 @@ internal sealed class MemberPreview(
                 counts[state] = count;
         var head = ImportHeads.Convert(file.Head) with
         {
-            Notes = similar.Count == 0 ? file.Head.Notes : [SimilarPeople(), .. file.Head.Notes],
+            Notes = similarRows.Count == 0 ? file.Head.Notes : [SimilarPeopleNote(), .. file.Head.Notes],
             Posts = [.. postQuestions],
             // Do not ask about an ambiguous cell if its members were identified by their numbers.
             Questions =
@@ -100,19 +100,19 @@ internal sealed class MemberPreview(
         var staged = lines
             .Select(line => matcher.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString())))
             .ToArray();
-        var added = staged.Count(line => line is { State: RowState.New, Person: null });
-        var next = added == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, added, cancel);
+        var newPeopleCount = staged.Count(line => line is { State: RowState.New, Person: null });
+        var nextPersonId = newPeopleCount == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, newPeopleCount, cancel);
         for (var index = 0; index < staged.Length; index++)
         {
             if (staged[index] is { State: RowState.New, Person: null })
-                staged[index] = MemberLineMatcher.WithPersonId(staged[index], new PersonId(next++));
+                staged[index] = MemberLineMatcher.WithPersonId(staged[index], new PersonId(nextPersonId++));
             var line = lines[index];
             var state = staged[index].State;
             counts[state.Id()] = counts.GetValueOrDefault(state.Id()) + 1;
             if (state == RowState.Conflict && line.Listed.Cells.Length > 1 && line.Cell is { } cell)
                 unclearCells.Add(CellText.Key(cell));
             if (line.Found.SimilarLine != 0 && state == RowState.New)
-                similar.Add($"{line.Listed.Name} ({line.At.Row})");
+                similarRows.Add($"{line.Listed.Name} ({line.At.Row})");
             if (line.Found.EarlierLine != 0 && state == RowState.Conflict)
                 duplicates.Add((line.Found.EarlierLine, staged[index]));
             if (
@@ -125,9 +125,9 @@ internal sealed class MemberPreview(
         await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
     }
 
-    private ReadNote SimilarPeople()
+    private ReadNote SimilarPeopleNote()
     {
-        var names = string.Join(", ", similar.Count > MaxNamed ? [.. similar.Take(MaxNamed), "…"] : similar);
+        var names = string.Join(", ", similarRows.Count > MaxNamed ? [.. similarRows.Take(MaxNamed), "…"] : similarRows);
         return new(
             "likely-duplicate",
             new(
@@ -168,9 +168,9 @@ internal sealed class MemberPreview(
         CancellationToken cancel
     )
     {
-        var within = matcher.Within(scope);
-        PersonId[] missing = [.. known.Unnamed(within)];
-        if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MaxMissingPercent)
+        var within = matcher.WithinPredicate(scope);
+        PersonId[] missing = [.. known.MembersNotInList(within)];
+        if (missing.Length == 0 || missing.Length * 100L > known.CountMembers(within) * (long)MaxMissingPercent)
             return;
         foreach (var block in missing.Chunk(BatchSize))
         {

@@ -27,10 +27,10 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
     {
         var directory = referenceData.Directory;
         OrganisationLine[] lines = [.. file.Organisations()];
-        OrganisationLine[] used = [.. lines.Where(line => line.Skipped is null && line.Faults.IsEmpty)];
-        var matched = new OrganisationMatching([.. used.Select(ToListed)], directory, asOf, clock.Now)
-            .All()
-            .Zip(used)
+        OrganisationLine[] validLines = [.. lines.Where(line => line.Skipped is null && line.Faults.IsEmpty)];
+        var matched = new OrganisationMatching([.. validLines.Select(ToListed)], directory, asOf, clock.Now)
+            .MatchAll()
+            .Zip(validLines)
             .ToDictionary(pair => pair.Second.At, pair => pair.First);
         var staged = lines
             .Select(
@@ -71,7 +71,7 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
             return staged with
             {
                 State = RowState.Skipped,
-                RemarksJson = RemarksJsonOf([], SkipReasons.Words(skipReason)),
+                RemarksJson = RemarksJsonOf([], SkipReasons.Describe(skipReason)),
             };
         if (matched is null)
             return staged with { RemarksJson = RemarksJsonOf([], line.Faults[0].Words) };

@@ -36,7 +36,7 @@ public sealed class RecordQueries(
             return null;
         var kinds = scope.ReferenceData.Rules.OfficeKinds(viewer.Today);
         var reports = await Task.WhenAll(kinds.Select(kind => OpenAsync(viewer, scope, kind.Id, kind.Rule, cancel)));
-        return [.. reports.Where(report => report is { IsInUse: true }).Select(report => report!.View())];
+        return [.. reports.Where(report => report is { IsInUse: true }).Select(report => report!.ToView())];
     }
 
     /// <summary>Null if the unit, period or kind does not exist, or the viewer may not see it.</summary>
@@ -49,7 +49,7 @@ public sealed class RecordQueries(
     {
         if (
             ScopeOf(viewer, new(query.Unit), query.Period, language) is not { } scope
-            || scope.ReferenceData.Rules.OfficeKind(query.Kind, viewer.Today) is not { } kind
+            || scope.ReferenceData.Rules.FindOfficeKind(query.Kind, viewer.Today) is not { } kind
             || await OpenAsync(viewer, scope, query.Kind, kind, cancel) is not { } report
         )
             return null;
@@ -67,7 +67,7 @@ public sealed class RecordQueries(
         var names = await people.NamesAsync([.. page.SelectMany(report.PeopleIn).Distinct()], cancel);
 
         var directory = scope.ReferenceData.Directory;
-        var view = report.View();
+        var view = report.ToView();
         return new(
             view,
             new(query.Unit, directory.LabelOf(scope.Unit).In(language), directory.TypeAt(scope.Unit, viewer.Today)),
@@ -108,7 +108,7 @@ public sealed class RecordQueries(
         var day = scope.Counted.Last;
         if (!kind.IsRestricted)
         {
-            var path = scope.ReferenceData.Directory.ReachAt(scope.Unit, viewer.Today);
+            var path = scope.ReferenceData.Directory.PathPrefixAt(scope.Unit, viewer.Today);
             var since = kind.ListsEvents ? scope.Period.First : default;
             var records = await store.WithinAsync(new(id, path, since, kind.EndedBy), day, clock.Now, cancel);
             return new(scope, id, kind, records);

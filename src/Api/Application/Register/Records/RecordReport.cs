@@ -57,7 +57,7 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
             yield return Say(new("Đến hết ngày", "Until"));
     }
 
-    public RecordBookView View() => new(id, Say(kind.Name), AddressOf(figure: null), [.. kind.Figures.Select(ViewOf)]);
+    public RecordBookView ToView() => new(id, Say(kind.Name), AddressOf(figure: null), [.. kind.Figures.Select(ViewOf)]);
 
     public RecordFigureView ViewOf(Text name, RecordCount count)
     {
@@ -67,7 +67,7 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
             null => number,
             0 => "–",
             { } whole =>
-                $"{number}/{scope.Language.Number(whole)} ({Percent.FormatInFull(count.Number, whole, scope.Language)})",
+                $"{number}/{scope.Language.Number(whole)} ({Percent.FormatWithDecimals(count.Number, whole, scope.Language)})",
         };
         return new(Say(name), count.Number, count.Whole, words);
     }
@@ -130,7 +130,7 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
     }
 
     private string AddressOf(string? figure) =>
-        Addresses.With(
+        Addresses.WithQuery(
             $"/units/{scope.Unit}/records/{Uri.EscapeDataString(id)}",
             ("period", FormPeriods.IdOf(scope.Period)),
             ("figure", figure)

@@ -21,9 +21,9 @@ internal static class SeatAccess
         var removed = plan.Removed.ToLookup(SeatRules.HolderOf);
         var holders = changed.DistinctBy(SeatRules.HolderOf).ToArray();
         var lines = holders
-            .GroupBy(seat => (seat.Organisation, seat.Body, Before: DaysOf(removed, seat), After: DaysOf(added, seat)))
-            .Select(seats => LineOf([.. seats], seats.Key.Before, seats.Key.After, guard.Directory));
-        var concerned = holders.Where(seat => !IsOfApprover(seat, guard)).DistinctBy(seat => seat.Person).ToArray();
+            .GroupBy(seat => (seat.Organisation, seat.Body, Before: DescribeDays(removed, seat), After: DescribeDays(added, seat)))
+            .Select(seats => DescribeChange([.. seats], seats.Key.Before, seats.Key.After, guard.Directory));
+        var concerned = holders.Where(seat => !IsHeldByApprover(seat, guard)).DistinctBy(seat => seat.Person).ToArray();
         return new(
             TitleOf(plan),
             [.. reason is null ? lines : lines.Append(RequestLines.Because(reason))],
@@ -50,26 +50,26 @@ internal static class SeatAccess
     /// The secretary and the inspection head sit on their own committee, and oversee its restricted work anyway. They may approve its list:
     /// otherwise nobody could approve the list of the provincial committee.
     /// </summary>
-    private static bool IsOfApprover(BodyMember seat, AccessGuard guard) =>
+    private static bool IsHeldByApprover(BodyMember seat, AccessGuard guard) =>
         guard
             .Directory.PostsOf(seat.Person, guard.Today)
             .Any(post =>
-                GuardedPosts.Approves(post.Role)
+                GuardedPosts.CanApprove(post.Role)
                 && guard.Directory.IsWithin(seat.Organisation, post.Organisation, guard.Today)
             );
 
     /// <summary>Null if the person has none of these seats in the body.</summary>
-    private static Text? DaysOf(ILookup<(OrganisationId, string, PersonId), BodyMember> seats, BodyMember holder)
+    private static Text? DescribeDays(ILookup<(OrganisationId, string, PersonId), BodyMember> seats, BodyMember holder)
     {
-        Text[] days = [.. seats[holder.HolderOf()].Select(seat => SeatWords.Days(seat.From, seat.To))];
+        Text[] days = [.. seats[holder.HolderOf()].Select(seat => SeatWords.DescribeDays(seat.From, seat.To))];
         return days.Length == 0
             ? null
             : new(string.Join("; ", days.Select(text => text.Vi)), string.Join("; ", days.Select(text => text.En)));
     }
 
-    private static Text LineOf(BodyMember[] seats, Text? before, Text? after, OrganisationDirectory directory)
+    private static Text DescribeChange(BodyMember[] seats, Text? before, Text? after, OrganisationDirectory directory)
     {
-        var body = SeatWords.Body(seats[0].Organisation, seats[0].Body, directory);
+        var body = SeatWords.DescribeBody(seats[0].Organisation, seats[0].Body, directory);
         var names = string.Join(", ", seats.Select(seat => seat.Name));
         if (before is null)
             return new($"{body.Vi}, {after!.Vi}: {names}", $"{body.En}, {after.En}: {names}");

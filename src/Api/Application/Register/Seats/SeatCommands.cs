@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Register.Seats;
 [Singleton]
 public sealed class SeatCommands(
     UserTransactions users,
-    TwoPersonRule rule,
+    TwoPersonRule twoPersonRule,
     ReferenceDataCache referenceData,
     Rerouting rerouting
 )
@@ -24,9 +24,9 @@ public sealed class SeatCommands(
     /// <summary>Returns null if the change is stored, or if the register had it already.</summary>
     public async Task<Refusal?> SaveAsync(Viewer by, SeatChange change, Idempotency? idempotency = null)
     {
-        if (FaultOf(change) is { } fault)
+        if (Validate(change) is { } fault)
             return fault;
-        var refusal = await rule.GuardAsync(ActingUser.From(by), guard =>
+        var refusal = await twoPersonRule.GuardAsync(ActingUser.From(by), guard =>
             users.RunAsync(changes => SaveAsync(by, change, idempotency, guard, changes), guard.BeginAsync)
         );
         if (refusal is not null)
@@ -36,7 +36,7 @@ public sealed class SeatCommands(
         return null;
     }
 
-    private static Refusal? FaultOf(SeatChange change)
+    private static Refusal? Validate(SeatChange change)
     {
         var count = change.Given.Length + change.Replaced.Length;
         if (count == 0)
@@ -65,11 +65,11 @@ public sealed class SeatCommands(
     )
     {
         var directory = changes.Directory;
-        var places = change.Given.Concat(change.Replaced).Select(seat => seat.Organisation).Distinct();
-        if (!places.All(place => SeatRules.MayEdit(by, place, directory)))
+        var organisations = change.Given.Concat(change.Replaced).Select(seat => seat.Organisation).Distinct();
+        if (!organisations.All(organisation => SeatRules.MayEdit(by, organisation, directory)))
             return Refusal.NotAllowed;
-        if (await changes.IsRepeatedAsync(idempotency) is { } isSame)
-            return isSame ? null : Idempotency.KeyReused;
+        if (await changes.IsRepeatedAsync(idempotency) is { } isSameRequest)
+            return isSameRequest ? null : Idempotency.KeyReused;
 
         var people = await changes.SummariesAsync(change.Given.Select(seat => seat.Person));
         var eligible = people.Values.Where(person =>

@@ -27,7 +27,7 @@ internal sealed class SeatPlan(
         holdings.Values.SelectMany(holding => holding.Before.Except(holding.After));
 
     /// <summary>The added seats that have a day on which the person had no such seat before.</summary>
-    private IEnumerable<BodyMember> Gained => Added.Where(seat => !WasHeld(seat));
+    private IEnumerable<BodyMember> GainedSeats => Added.Where(seat => !WasHeld(seat));
 
     /// <summary>Returns null if the whole change is possible.</summary>
     public Refusal? Apply(SeatChange change)
@@ -40,7 +40,7 @@ internal sealed class SeatPlan(
                 return refusal;
 
         // the standing committee is a part of the full committee
-        foreach (var seat in Gained.Where(seat => seat.Body == Bodies.StandingCommittee).ToArray())
+        foreach (var seat in GainedSeats.Where(seat => seat.Body == Bodies.StandingCommittee).ToArray())
             JoinFullCommittee(seat);
         foreach (var seat in Removed.Where(seat => seat.Body == Bodies.FullCommittee).ToArray())
             ShortenStandingSeats(seat);
@@ -49,7 +49,7 @@ internal sealed class SeatPlan(
 
     private Refusal? AddSeat(SeatEntry entry)
     {
-        if (FaultOf(entry) is { } fault)
+        if (Validate(entry) is { } fault)
             return fault;
         var name = eligible.GetValueOrDefault(entry.Person)?.Name ?? directory.NameOf(entry.Person) ?? "";
         var seat = new BodyMember(entry.Organisation, entry.Body, entry.Person, name, entry.From, entry.To);
@@ -76,7 +76,7 @@ internal sealed class SeatPlan(
         );
     }
 
-    private Refusal? FaultOf(SeatEntry entry)
+    private Refusal? Validate(SeatEntry entry)
     {
         var organisation = directory.Get(entry.Organisation);
         var isCorrection = HoldingOf(entry).Before.Length > 0;
@@ -111,9 +111,9 @@ internal sealed class SeatPlan(
     {
         var wanted = standingSeat with { Body = Bodies.FullCommittee };
         var held = HoldingOf(SeatEntry.FromSeat(wanted)).After;
-        BodyMember[] joined = [wanted, .. held.Where(wanted.Overlaps)];
+        BodyMember[] seatsToMerge = [wanted, .. held.Where(wanted.Overlaps)];
         held.RemoveAll(wanted.Overlaps);
-        held.Add(wanted with { From = joined.Min(seat => seat.From), To = joined.MaxBy(SeatRules.LastDay)!.To });
+        held.Add(wanted with { From = seatsToMerge.Min(seat => seat.From), To = seatsToMerge.MaxBy(SeatRules.LastDay)!.To });
     }
 
     private void ShortenStandingSeats(BodyMember formerSeat)
@@ -123,9 +123,9 @@ internal sealed class SeatPlan(
         foreach (var standingSeat in standingSeats.FindAll(formerSeat.Overlaps))
         {
             standingSeats.Remove(standingSeat);
-            foreach (var full in HoldingOf(entry).After.Where(standingSeat.Overlaps))
+            foreach (var fullCommitteeSeat in HoldingOf(entry).After.Where(standingSeat.Overlaps))
             {
-                BodyMember[] both = [standingSeat, full];
+                BodyMember[] both = [standingSeat, fullCommitteeSeat];
                 standingSeats.Add(
                     standingSeat with
                     {

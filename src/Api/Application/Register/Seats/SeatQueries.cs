@@ -35,7 +35,7 @@ public sealed record OrganisationSeatsView(string Name, DateOnly? UsualStart, Bo
 public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries search)
 {
     /// <summary>The search returns this many people without truncating the list.</summary>
-    private const int PeopleAtOnce = 40;
+    private const int SearchBatchSize = 40;
 
     private OrganisationDirectory Directory => referenceData.Current.Directory;
 
@@ -88,7 +88,7 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
     )
     {
         var fullMembers = new MemberFilter(State: MemberStates.Official);
-        var found = await search.PeopleAsync(
+        var found = await search.SearchPeopleAsync(
             viewer,
             fullMembers with
             {
@@ -99,14 +99,14 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
         );
         // somebody may sit on a committee and belong to a cell elsewhere
         if (found.Items.Count == 0 && query is not null)
-            found = await search.PeopleAsync(viewer, fullMembers with { Query = query }, language);
+            found = await search.SearchPeopleAsync(viewer, fullMembers with { Query = query }, language);
 
-        var known = new List<Choice>();
+        var alwaysListed = new List<Choice>();
         var people = query is null ? OfficialsOf(organisation, viewer.Today).Union(ticked) : ticked.Distinct();
-        foreach (var batch in people.Chunk(PeopleAtOnce))
-            known.AddRange((await search.PeopleAsync(viewer, fullMembers with { People = batch }, language)).Items);
+        foreach (var batch in people.Chunk(SearchBatchSize))
+            alwaysListed.AddRange((await search.SearchPeopleAsync(viewer, fullMembers with { People = batch }, language)).Items);
 
-        var ordered = query is null ? known.Concat(found.Items) : found.Items.Concat(known);
+        var ordered = query is null ? alwaysListed.Concat(found.Items) : found.Items.Concat(alwaysListed);
         Choice[] all = [.. ordered.DistinctBy(choice => choice.Id)];
         return new(all, found.IsCut ? null : all.Length);
     }

@@ -60,7 +60,7 @@ public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register
             orderby body.Key.Organisation, directory.Bodies.All.IndexOf(body.Key.Body)
             select suggested,
         ];
-        return await NotBeforeJoiningAsync(bodies);
+        return await ClampToJoinDatesAsync(bodies);
 
         bool IsOffered(Seat seat) =>
             directory.IsWithin(seat.Organisation, within ?? directory.Root, context.Today)
@@ -77,13 +77,13 @@ public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register
     }
 
     /// <summary>No seat starts before its holder joined the Party.</summary>
-    private async Task<SuggestedBodyView[]> NotBeforeJoiningAsync(SuggestedBodyView[] bodies)
+    private async Task<SuggestedBodyView[]> ClampToJoinDatesAsync(SuggestedBodyView[] bodies)
     {
         var holders = bodies.SelectMany(body => body.Seats).Select(seat => new PersonId(seat.Person));
         var people = await register.SummariesAsync(holders.Distinct());
-        return [.. bodies.Select(body => body with { Seats = [.. body.Seats.Select(SinceJoining)] })];
+        return [.. bodies.Select(body => body with { Seats = [.. body.Seats.Select(ClampToJoinDate)] })];
 
-        SeatView SinceJoining(SeatView seat) =>
+        SeatView ClampToJoinDate(SeatView seat) =>
             people.GetValueOrDefault(new(seat.Person))?.Joined is { } joined && joined > seat.From
                 ? seat with
                 {

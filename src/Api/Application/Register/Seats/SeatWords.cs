@@ -9,28 +9,28 @@ namespace Procedures.Api.Application.Register.Seats;
 public static class SeatWords
 {
     private static readonly AuditAct Given = new("seat-given", (row, words) =>
-        new($"Ghi ủy viên: {SeatOf(row, words)}.", $"Added a seat: {SeatOf(row, words)}.")
+        new($"Ghi ủy viên: {DescribeSeat(row, words)}.", $"Added a seat: {DescribeSeat(row, words)}.")
     );
 
     private static readonly AuditAct Removed = new("seat-removed", (row, words) =>
-        new($"Bỏ ủy viên ghi nhầm: {SeatOf(row, words)}.", $"Removed a seat: {SeatOf(row, words)}.")
+        new($"Bỏ ủy viên ghi nhầm: {DescribeSeat(row, words)}.", $"Removed a seat: {DescribeSeat(row, words)}.")
     );
 
     private static readonly AuditAct Corrected = new("seat-corrected", (row, words) =>
         new(
-            $"Sửa ngày của ủy viên: {SeatOf(row, words)} (trước ghi {row.Detail}).",
-            $"Corrected a seat: {SeatOf(row, words)} (previously {row.Detail})."
+            $"Sửa ngày của ủy viên: {DescribeSeat(row, words)} (trước ghi {row.Detail}).",
+            $"Corrected a seat: {DescribeSeat(row, words)} (previously {row.Detail})."
         )
     );
 
     /// <summary>"từ 01/07/2025 đến hết 30/06/2030"</summary>
-    public static Text Days(DateOnly from, DateOnly? to) =>
+    public static Text DescribeDays(DateOnly from, DateOnly? to) =>
         to is { } last
             ? new($"từ {from.Print()} đến hết {last.Print()}", $"from {from.Print()} to {last.Print()}")
             : new($"từ {from.Print()}", $"from {from.Print()}");
 
     /// <summary>"Ban thường vụ, Đảng bộ xã Mẫu"</summary>
-    internal static Text Body(OrganisationId organisation, string body, OrganisationDirectory directory) =>
+    internal static Text DescribeBody(OrganisationId organisation, string body, OrganisationDirectory directory) =>
         new(
             $"{directory.Bodies.NameOf(body)}, {directory.NameOf(organisation)}",
             $"{directory.Bodies.LabelOf(body).En}, {directory.LabelOf(organisation).En}"
@@ -42,7 +42,7 @@ public static class SeatWords
         var removed = plan.Removed.ToLookup(SeatRules.HolderOf);
         foreach (var seat in plan.Added)
         {
-            var formerDays = string.Join("; ", removed[seat.HolderOf()].Select(Span));
+            var formerDays = string.Join("; ", removed[seat.HolderOf()].Select(FormatDateRange));
             yield return formerDays is ""
                 ? (Given, EntryOf(seat))
                 : (Corrected, EntryOf(seat) with { Detail = formerDays });
@@ -51,7 +51,7 @@ public static class SeatWords
         foreach (var seat in plan.Removed.Where(seat => !added.Contains(seat.HolderOf())))
             yield return (Removed, EntryOf(seat));
 
-        static string Span(BodyMember seat) => $"{seat.From.Print()} – {(seat.To is { } last ? last.Print() : "…")}";
+        static string FormatDateRange(BodyMember seat) => $"{seat.From.Print()} – {(seat.To is { } last ? last.Print() : "…")}";
 
         AuditLogEntry EntryOf(BodyMember seat) =>
             new(
@@ -65,10 +65,10 @@ public static class SeatWords
             );
     }
 
-    private static string SeatOf(AuditLogRow row, AuditWords words)
+    private static string DescribeSeat(AuditLogRow row, AuditWords words)
     {
         var context = words.Context;
-        var body = context.Say(Body(row.Organisation!.Value, row.OtherName!, context.Organisations));
-        return $"{row.PersonName}, {body}, {context.Say(Days(row.FirstDay!.Value, row.LastDay))}";
+        var body = context.Say(DescribeBody(row.Organisation!.Value, row.OtherName!, context.Organisations));
+        return $"{row.PersonName}, {body}, {context.Say(DescribeDays(row.FirstDay!.Value, row.LastDay))}";
     }
 }

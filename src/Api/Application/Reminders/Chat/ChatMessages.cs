@@ -24,7 +24,7 @@ public sealed class ChatMessages(
     MailSourceStore sources,
     ReferenceDataCache referenceData,
     ViewContexts views,
-    MailLinks addresses
+    MailLinks links
 )
 {
     /// <summary>Returns the invitation to the case's coming meeting; null if there is none, or it is restricted.</summary>
@@ -32,21 +32,21 @@ public sealed class ChatMessages(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found || found.State.Class.IsNeedToKnow())
             return null;
-        var called = found
+        var upcoming = found
             .State.WorkItems.Values.Select(item => found.Definition.Nodes.GetValueOrDefault(item.Step))
             .OfType<Meeting>()
             .Where(meeting => !meeting.Class.IsNeedToKnow())
             .Select(meeting => meeting.InvitationIn(found.State))
             .FirstOrDefault(invitation => invitation?.On >= viewer.Today);
-        if (called is null)
+        if (upcoming is null)
             return null;
 
         var openSteps = await sources.OpenStepsAsync(found.State.Organisation);
-        var agenda = PublicAgenda.Build(called, found.State, openSteps, referenceData.Current.Definitions, language);
+        var agenda = PublicAgenda.Build(upcoming, found.State, openSteps, referenceData.Current.Definitions, language);
         var organisation = views.Context(viewer, language).OrganisationName(found.State.Organisation);
         var name = found.Definition.Name.In(language).LowerFirst();
-        var day = called.On.Describe(language);
-        var when = called.Time is { } time ? $"{time}, {day}" : day;
+        var day = upcoming.On.Describe(language);
+        var when = upcoming.Time is { } time ? $"{time}, {day}" : day;
         var message = Write(
             ChatMessageKind.Invitation,
             language,
@@ -56,13 +56,13 @@ public sealed class ChatMessages(
                     $"{organisation} invites you to the {name}."
                 ),
                 language.Say($"Thời gian: {when}", $"When: {when}"),
-                called.Place is { } place ? language.Say($"Địa điểm: {place}", $"Where: {place}") : null,
+                upcoming.Place is { } place ? language.Say($"Địa điểm: {place}", $"Where: {place}") : null,
                 agenda.Length > 0 ? language.Say("Nội dung:", "Agenda:") : null,
                 .. agenda.Select(Bulleted),
                 language.Say("Đồng chí nào không dự được, xin báo lại trước nhé.", "Let us know if you cannot come."),
             ]
         );
-        return (message, called.On);
+        return (message, upcoming.On);
     }
 
     /// <summary>
@@ -99,12 +99,12 @@ public sealed class ChatMessages(
     {
         if (board is not { State: CampaignStates.Running, PublicName: { } name })
             return null;
-        var ofUnits = board.Units.Where(row => row.Counts.Open > 0).Select(row => row.Unit);
-        var ofCases = (subCases?.Items ?? [])
+        var openUnits = board.Units.Where(row => row.Counts.Open > 0).Select(row => row.Unit);
+        var unitsOfOpenCases = (subCases?.Items ?? [])
             .Where(row => row.State == SubCaseRow.Open)
             .Select(row => row.Organisation);
-        var units = ofUnits
-            .Concat(ofCases)
+        var units = openUnits
+            .Concat(unitsOfOpenCases)
             .Where(unit => unit.Id != board.Unit.Id)
             .DistinctBy(unit => unit.Id)
             .ToArray();
@@ -176,7 +176,7 @@ public sealed class ChatMessages(
     private ChatMessage Write(ChatMessageKind kind, Language language, IEnumerable<string?> lines)
     {
         var label = language.Say("Xem thêm (cần tài khoản)", "Details (you need an account)");
-        var link = addresses.HasAddress ? $"{label}: {addresses.OfWork}" : null;
+        var link = links.HasAddress ? $"{label}: {links.OfWork}" : null;
         return new(kind, string.Join('\n', lines.Append(link).OfType<string>()));
     }
 

@@ -8,16 +8,16 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class AccountContent
 {
-    public static MailContent Compose(AccountMail mail, string to, MailLinks addresses, Language language) =>
+    public static MailContent Compose(AccountMail mail, string recipientName, MailLinks links, Language language) =>
         new()
         {
             Language = language,
             Subject = language.Say("Cách đăng nhập của đồng chí vừa thay đổi", "Your sign-in methods have changed"),
-            Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
+            Greeting = language.Say($"Kính gửi đồng chí {recipientName},", $"Dear {recipientName},"),
             Lead = mail.News.In(language),
             Button = new(
                 language.Say("Xem nơi đang đăng nhập", "See where you are signed in"),
-                addresses.GetUrl("/account?open=sessions")
+                links.GetUrl("/account?open=sessions")
             ),
             Footer = language.Say(
                 "Nếu đồng chí không biết việc này, đề nghị báo ngay người quản trị để được cấp mật khẩu một lần.",

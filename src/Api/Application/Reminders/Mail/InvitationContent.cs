@@ -25,12 +25,12 @@ internal static class InvitationContent
         return new MailContent
         {
             Language = context.Language,
-            Subject = words.Say(SubjectKey(meeting), ("day", day), ("meeting", title)),
-            Greeting = words.Say("greeting", ("name", context.Name)),
+            Subject = words.Format(SubjectKey(meeting), ("day", day), ("meeting", title)),
+            Greeting = words.Format("greeting", ("name", context.Name)),
             Lead = Lead(meeting, words, day, title),
             Lines = [.. Lines(meeting, context)],
-            Paragraphs = agenda.Length == 0 ? [] : [words.Say("agenda"), .. agenda],
-            Footer = words.Say(IsOfCell(meeting, context) ? "footer" : "footerOfBody"),
+            Paragraphs = agenda.Length == 0 ? [] : [words.Format("agenda"), .. agenda],
+            Footer = words.Format(IsCellMeeting(meeting, context) ? "footer" : "footerOfBody"),
             Calendar = new CalendarMeeting(
                 context.Addresses.MessageId($"meeting.{context.Case.Id}.{meeting.Step}"),
                 invitation.Sequence,
@@ -52,7 +52,7 @@ internal static class InvitationContent
             ? []
             : PublicAgenda.Build(called, context.Case, openSteps, context.ReferenceData.Definitions, context.Language);
 
-    private static bool IsOfCell(MeetingCalled called, MailContext context) =>
+    private static bool IsCellMeeting(MeetingCalled called, MailContext context) =>
         context.Definition?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting
         || meeting is { Rows: null, Body.IsCell: true };
 
@@ -67,9 +67,9 @@ internal static class InvitationContent
     private static string Lead(MeetingCalled meeting, MailWords words, string day, string title) =>
         meeting.News switch
         {
-            MeetingNews.CalledOff => words.Say("leadOff", ("day", day), ("meeting", title)),
-            MeetingNews.Postponed => words.Say("leadPostponed", ("day", day), ("meeting", title)),
-            MeetingNews.Convened => words.Say(
+            MeetingNews.CalledOff => words.Format("leadOff", ("day", day), ("meeting", title)),
+            MeetingNews.Postponed => words.Format("leadPostponed", ("day", day), ("meeting", title)),
+            MeetingNews.Convened => words.Format(
                 meeting.Time is null ? "lead" : "leadAt",
                 ("day", day),
                 ("time", meeting.Time),

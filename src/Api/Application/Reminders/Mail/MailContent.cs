@@ -39,9 +39,9 @@ public sealed record MailContent
     public string ToPlainText()
     {
         var text = new StringBuilder();
-        Paragraph(Greeting);
+        AppendParagraph(Greeting);
         if (Lead.Length > 0)
-            Paragraph(Lead);
+            AppendParagraph(Lead);
         if (!Lines.IsEmpty)
         {
             foreach (var line in Lines)
@@ -60,15 +60,15 @@ public sealed record MailContent
             }
         }
         foreach (var paragraph in Paragraphs)
-            Paragraph(paragraph);
+            AppendParagraph(paragraph);
         foreach (var link in Links)
-            Paragraph($"{link.Label}: {link.Address}");
+            AppendParagraph($"{link.Label}: {link.Address}");
         if (Button is { } button)
-            Paragraph($"{button.Label}: {button.Address}");
+            AppendParagraph($"{button.Label}: {button.Address}");
         text.AppendLine("--").AppendLine(Footer);
         return text.ToString().ReplaceLineEndings("\n");
 
-        void Paragraph(string words) => text.AppendLine(words).AppendLine();
+        void AppendParagraph(string words) => text.AppendLine(words).AppendLine();
     }
 }
 

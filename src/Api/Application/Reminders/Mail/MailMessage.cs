@@ -12,7 +12,7 @@ public sealed partial record MailMessage
     public required string MessageId
     {
         get;
-        init => field = IsMessageId(value) ? value : throw NotAnId(value);
+        init => field = IsMessageId(value) ? value : throw InvalidMessageId(value);
     }
 
     /// <summary>The earlier emails of the same conversation, oldest first: mail programs then show a case as one thread.</summary>
@@ -22,7 +22,7 @@ public sealed partial record MailMessage
         init =>
             field =
                 value.IsDefault ? []
-                : value.FirstOrDefault(id => !IsMessageId(id)) is { } invalid ? throw NotAnId(invalid)
+                : value.FirstOrDefault(id => !IsMessageId(id)) is { } invalid ? throw InvalidMessageId(invalid)
                 : value;
     } = [];
 
@@ -51,13 +51,13 @@ public sealed partial record MailMessage
                 : throw new ArgumentException($"Auto-Submitted '{value}'.");
     } = "auto-generated";
 
-    public static bool IsMessageId(string? id) => id is { Length: <= 200 } && MessageIdForm().IsMatch(id);
+    public static bool IsMessageId(string? id) => id is { Length: <= 200 } && MessageIdPattern().IsMatch(id);
 
-    private static ArgumentException NotAnId(string? id) =>
+    private static ArgumentException InvalidMessageId(string? id) =>
         new($"'{id}' is not a Message-ID (left@right, letters, digits and -._~+=).");
 
     [GeneratedRegex(@"\A[A-Za-z0-9._~+=-]+@[A-Za-z0-9.-]+\z", RegexOptions.CultureInvariant)]
-    private static partial Regex MessageIdForm();
+    private static partial Regex MessageIdPattern();
 }
 
 /// <summary>A meeting that the mail program offers to put into its calendar: an iCalendar text and its method (REQUEST, CANCEL, PUBLISH).</summary>

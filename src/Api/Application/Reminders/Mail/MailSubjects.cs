@@ -5,9 +5,9 @@ internal static class MailSubjects
 {
     public const int MaxLength = 90;
 
-    private const int MinSentence = 32;
-    private const int MaxEnding = 50;
-    private const string Gap = "… ";
+    private const int MinSentenceLength = 32;
+    private const int MaxEndingLength = 50;
+    private const string Ellipsis = "… ";
 
     private static readonly string[] Separators = [" – ", ", ", ": "];
 
@@ -17,14 +17,14 @@ internal static class MailSubjects
         if (subject.Length <= MaxLength)
             return subject;
         // a full stop nearer the start ends an abbreviation, or leaves a subject that is too short to understand
-        if (subject.LastIndexOf(". ", StringComparison.Ordinal) is > MinSentence and var stop)
+        if (subject.LastIndexOf(". ", StringComparison.Ordinal) is > MinSentenceLength and var stop)
             return Shorten(subject[..stop]);
         var ending = EndingOf(subject);
-        var room = MaxLength - Gap.Length - ending.Length;
+        var room = MaxLength - Ellipsis.Length - ending.Length;
         var beginning = subject.LastIndexOf(' ', room) is > 0 and var end
             ? subject[..end]
-            : Spelling.Cut(subject, room);
-        return (beginning.TrimEnd(',', ':', '–', ' ') + Gap + ending).TrimEnd();
+            : Spelling.Truncate(subject, room);
+        return (beginning.TrimEnd(',', ':', '–', ' ') + Ellipsis + ending).TrimEnd();
     }
 
     /// <summary>Returns the last parts that fit whole, so that no name loses its beginning.</summary>
@@ -32,7 +32,7 @@ internal static class MailSubjects
     {
         var starts =
             from separator in Separators
-            let at = subject.IndexOf(separator, subject.Length - MaxEnding - separator.Length, StringComparison.Ordinal)
+            let at = subject.IndexOf(separator, subject.Length - MaxEndingLength - separator.Length, StringComparison.Ordinal)
             where at >= 0
             select at + separator.Length;
         return subject[starts.DefaultIfEmpty(subject.Length).Min()..];

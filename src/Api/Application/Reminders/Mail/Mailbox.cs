@@ -29,13 +29,13 @@ public sealed record Mailbox
     /// SMTPUTF8. If the local part is international, the domain must be in Unicode too.
     /// </summary>
     [JsonIgnore]
-    public string WireAddress => Local(Address) + "@" + (NeedsSmtpUtf8 ? Idn.GetUnicode(AsciiDomain) : AsciiDomain);
+    public string WireAddress => LocalPartOf(Address) + "@" + (NeedsSmtpUtf8 ? Idn.GetUnicode(AsciiDomain) : AsciiDomain);
 
     [JsonIgnore]
-    public string AsciiDomain => Idn.GetAscii(Domain(Address));
+    public string AsciiDomain => Idn.GetAscii(DomainOf(Address));
 
     [JsonIgnore]
-    public bool NeedsSmtpUtf8 => !Ascii.IsValid(Local(Address));
+    public bool NeedsSmtpUtf8 => !Ascii.IsValid(LocalPartOf(Address));
 
     /// <summary>A plain dot-atom address, international letters included; quoted local parts and address literals are refused.</summary>
     public static bool IsAddress(string? text)
@@ -55,7 +55,7 @@ public sealed record Mailbox
             return false;
         if (
             !local.All(c =>
-                char.IsLetterOrDigit(c) || "!#$%&'*+-/=?^_`{|}~.".Contains(c, StringComparison.Ordinal) || IsMark(c)
+                char.IsLetterOrDigit(c) || "!#$%&'*+-/=?^_`{|}~.".Contains(c, StringComparison.Ordinal) || IsCombiningMark(c)
             )
         )
             return false;
@@ -71,10 +71,10 @@ public sealed record Mailbox
 
     public override string ToString() => Name is null ? Address : $"{Name} <{Address}>";
 
-    private static string Local(string address) => address[..address.LastIndexOf('@')];
+    private static string LocalPartOf(string address) => address[..address.LastIndexOf('@')];
 
-    private static string Domain(string address) => address[(address.LastIndexOf('@') + 1)..];
+    private static string DomainOf(string address) => address[(address.LastIndexOf('@') + 1)..];
 
     // in decomposed Unicode, Vietnamese tone marks are separate characters
-    private static bool IsMark(char c) => CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark;
+    private static bool IsCombiningMark(char c) => CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark;
 }

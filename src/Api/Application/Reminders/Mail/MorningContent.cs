@@ -16,18 +16,18 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var reminders = mail.Notices.Where(notice => notice.Passing).ToArray();
         var notices = mail.Notices.Where(notice => !notice.Passing).ToArray();
         var parked = mail.Parked.Where(items.Cases.ContainsKey).ToArray();
-        var ofTasks = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.DescribeTask));
-        var ofReminders = Section("reminders", reminders.Length, items.DescribeNotices(reminders, MainReminder));
+        var taskSection = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.DescribeTask));
+        var reminderSection = Section("reminders", reminders.Length, items.DescribeNotices(reminders, MainReminder));
         var warnings = mail.Warnings.Where(warning => items.Cases.ContainsKey(warning.Case)).ToArray();
-        var ofWarnings = Section("at-risk", warnings.Length, warnings.Select(items.DescribeWarning));
+        var warningSection = Section("at-risk", warnings.Length, warnings.Select(items.DescribeWarning));
         // the section that the subject line refers to comes first
-        MailSection[] first =
-            MainReminder is not null ? [ofReminders, ofTasks, ofWarnings]
-            : warnings.Any(warning => warning.Case == mail.Cause?.Case) ? [ofWarnings, ofTasks, ofReminders]
-            : [ofTasks, ofReminders, ofWarnings];
+        MailSection[] leadingSections =
+            MainReminder is not null ? [reminderSection, taskSection, warningSection]
+            : warnings.Any(warning => warning.Case == mail.Cause?.Case) ? [warningSection, taskSection, reminderSection]
+            : [taskSection, reminderSection, warningSection];
         MailSection[] sections =
         [
-            .. first,
+            .. leadingSections,
             Section("late", mail.LateInAll ?? mail.Units.Sum(unit => unit.Late), lateUnits),
             LostSection(),
             Section("notices", notices.Length, items.DescribeNotices(notices)),
@@ -42,7 +42,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var sections = Sections();
         if (sections.IsEmpty)
             return null;
-        var greeting = words.Say("greeting", ("day", mail.Day.Describe(items.Language)));
+        var greeting = words.Format("greeting", ("day", mail.Day.Describe(items.Language)));
         var hasMore = mail.Tasks.Length > 0 && mail.MoreTasks > 0;
         return new MailContent
         {
@@ -52,9 +52,9 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
             Lead = MainReminder?.Lead?.In(items.Language) ?? Cause,
             Sections = sections,
             Paragraphs = hasMore
-                ? [words.Say("more", ("count", mail.MoreTasks), ("address", items.Addresses.OfWork))]
+                ? [words.Format("more", ("count", mail.MoreTasks), ("address", items.Addresses.OfWork))]
                 : [],
-            Footer = words.Say("footer", ("address", items.Addresses.OfDigest)),
+            Footer = words.Format("footer", ("address", items.Addresses.OfDigest)),
         };
     }
 
@@ -75,7 +75,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
             mail.Tasks is [{ Sheet: null, Limits: not { All: [{ Kind: LimitKind.Step }, _, ..] } } task]
             && sections is [{ Items: [{ State.Length: > 0 } only] }]
         )
-            return words.Say(
+            return words.Format(
                 "subject",
                 ("step", only.Lead),
                 ("case", items.NameOf(items.Cases[task.Case])),
@@ -94,6 +94,6 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         );
     }
 
-    private MailSection Section(string title, int count, IEnumerable<MailItem> lines) =>
-        new(words.Say(title, ("count", count)), [.. lines]);
+    private MailSection Section(string titleKey, int count, IEnumerable<MailItem> lines) =>
+        new(words.Format(titleKey, ("count", count)), [.. lines]);
 }

@@ -19,7 +19,7 @@ internal sealed record MorningItems(
 )
 {
     /// <summary>Above this number, notices of one kind share a line that links to the full list.</summary>
-    private const int MaxOfAKind = 5;
+    private const int MaxNoticesPerKind = 5;
 
     private const int MaxNames = 20;
 
@@ -36,26 +36,26 @@ internal sealed record MorningItems(
         var calendar = ReferenceData.CalendarOf(summary.Organisation, Day);
         var limits = task.Limits
             ?? new(task.Due is { } due ? [new(LimitKind.Step, task.Step, due, Statutory: false)] : []);
-        var left = limits.Binding is { } binding ? DaysLeftText(binding, calendar) + SuffixOf(limits) : null;
+        var daysLeftText = limits.Binding is { } binding ? DaysLeftText(binding, calendar) + SuffixOf(limits) : null;
         string?[] details =
         [
             task.Sheet is { } sheet ? RowsAndUnit(sheet) : CaseAndUnit(summary),
-            .. limits.All.Where(limit => limit.Statutory || limit.Kind != LimitKind.Step).Select(LineOf),
-            definition is null ? null : Warning(task.Step, limits, definition, calendar),
+            .. limits.All.Where(limit => limit.Statutory || limit.Kind != LimitKind.Step).Select(DescribeLimit),
+            definition is null ? null : DescribeRisk(task.Step, limits, definition, calendar),
             .. task.Notes.Select(NoteLine),
         ];
         return new(
             Lead: NameOf(task, definition),
-            Text: Joined("\n", details),
+            Text: JoinNonEmpty("\n", details),
             Button: new(
                 Say("Mở việc", "Open"),
                 task.Sheet is { } rows ? Addresses.ToSheet(rows.Key) : Addresses.ToWorkItem(task.Case, task.Item)
             ),
-            State: Joined(" · ", NewsOf(task), left),
+            State: JoinNonEmpty(" · ", NewsOf(task), daysLeftText),
             Pressing: task.Due <= Day
         );
 
-        string LineOf(TimeLimit limit)
+        string DescribeLimit(TimeLimit limit)
         {
             var line = $"{LimitWords.Name(limit, definition).In(Language)}: {limit.Due.Print()}";
             return limit == limits.Binding ? line : $"{line}, {DaysLeftText(limit, calendar).ToLowerInvariant()}";
@@ -71,14 +71,14 @@ internal sealed record MorningItems(
         var tasks = warning.Assignees.GroupBy(assignee => assignee.Step, assignee => assignee.Person);
         string?[] details =
         [
-            Joined(", ", definition?.Name.In(Language), OrganisationOf(summary)),
+            JoinNonEmpty(", ", definition?.Name.In(Language), OrganisationOf(summary)),
             .. tasks.Select(task => $"{Say("Đang chờ", "Waiting for")} {NamesOf(task)}: {StepName(task.Key)}"),
             $"{LimitWords.Name(limit, definition).In(Language)}: {limit.Due.Print()}",
             warning.Risk.Words.In(Language),
         ];
         return new(
             Lead: $"{NameOf(summary)} ({summary.Number})",
-            Text: Joined("\n", details),
+            Text: JoinNonEmpty("\n", details),
             Button: new(Say("Xem và đôn đốc", "View and follow up"), Addresses.ToCase(warning.Case)),
             State: DaysLeftText(limit, ReferenceData.CalendarOf(summary.Organisation, Day)),
             Pressing: limit.Due <= Day
@@ -87,7 +87,7 @@ internal sealed record MorningItems(
         string StepName(string step) => definition?.Nodes.GetValueOrDefault(step)?.Label.In(Language) ?? step;
 
         string NamesOf(IEnumerable<PersonId> people) =>
-            Joined(", ", [.. people.Take(MaxNames).Select(ReferenceData.Directory.NameOf)]);
+            JoinNonEmpty(", ", [.. people.Take(MaxNames).Select(ReferenceData.Directory.NameOf)]);
     }
 
     /// <param name="inSubject">the notice that the subject names, which always keeps its own line and button</param>
@@ -98,7 +98,7 @@ internal sealed record MorningItems(
 
     private IEnumerable<MailItem> DescribeSimilar(MorningNotice[] similar, MorningNotice? inSubject)
     {
-        if (similar.Length <= MaxOfAKind)
+        if (similar.Length <= MaxNoticesPerKind)
             return similar.Select(DescribeNotice);
         var named = similar.Where(notice => ReferenceEquals(notice, inSubject));
         var others = similar.Where(notice => !ReferenceEquals(notice, inSubject));
@@ -108,7 +108,7 @@ internal sealed record MorningItems(
     private MailItem DescribeNotice(MorningNotice notice) =>
         new(
             Lead: notice.Title.In(Language).CollapseWhitespace(),
-            Text: Joined("\n", NotesOf(notice), notice.Words.In(Language).Trim().ReplaceLineEndings("\n")),
+            Text: JoinNonEmpty("\n", NotesOf(notice), notice.Words.In(Language).Trim().ReplaceLineEndings("\n")),
             Button: ButtonOf(notice),
             // the case may have moved on since
             State: notice is { Passing: false, At: { } at }
@@ -147,7 +147,7 @@ internal sealed record MorningItems(
         var moreText = more > 0 ? Say($" và {more} hồ sơ khác", $" and {more} more") : "";
         return new(
             Lead: $"{similar[0].Kind?.In(Language) ?? Say("Nhắc thời hạn", "Deadlines")}: {similar.Length}",
-            Text: Joined("\n", NotesOf(similar[0]), string.Join("; ", names.Take(MaxNames)) + moreText),
+            Text: JoinNonEmpty("\n", NotesOf(similar[0]), string.Join("; ", names.Take(MaxNames)) + moreText),
             Button: new(Say("Xem tất cả", "View all"), Addresses.OfNotices)
         );
     }
@@ -164,7 +164,7 @@ internal sealed record MorningItems(
 
     private string NoteLine(Text note) => $"{Say("Lời nhắc", "Note")}: {note.In(Language)}";
 
-    private string? Warning(string step, WorkLimits limits, Definition definition, WorkingCalendar calendar)
+    private string? DescribeRisk(string step, WorkLimits limits, Definition definition, WorkingCalendar calendar)
     {
         var risk = LimitRisk.Find(step, limits, definition, Day, calendar, rule =>
             ReferenceData.Rules.TryAt(rule, Day, out var value, ReferenceData.Province) ? value : null
@@ -180,7 +180,7 @@ internal sealed record MorningItems(
             : LimitWords.Suffix(limits.Binding!).In(Language);
 
     private string DaysLeftText(TimeLimit limit, WorkingCalendar calendar) =>
-        LimitWords.Left(limit.DaysLeft(Day, calendar)).In(Language);
+        LimitWords.DescribeDaysLeft(limit.DaysLeft(Day, calendar)).In(Language);
 
     /// <summary>The rows of a sheet may be at different steps, so use the sheet's name if it has one.</summary>
     private string NameOf(MorningTask task, Definition? definition)
@@ -196,7 +196,7 @@ internal sealed record MorningItems(
         var unit = SheetKey.Read(sheet.Key) is { } key
             ? ReferenceData.Directory.LabelOf(key.Organisation).In(Language)
             : null;
-        return Joined(", ", Say($"{sheet.Rows} hồ sơ trên một phiếu", $"{sheet.Rows} cases on one sheet"), unit);
+        return JoinNonEmpty(", ", Say($"{sheet.Rows} hồ sơ trên một phiếu", $"{sheet.Rows} cases on one sheet"), unit);
     }
 
     /// <summary>Does not repeat the organisation if the case's name already starts with it.</summary>
@@ -204,7 +204,7 @@ internal sealed record MorningItems(
     {
         var name = NameOf(summary);
         var organisation = OrganisationOf(summary);
-        return name.StartsWith(organisation, StringComparison.Ordinal) ? name : Joined(", ", name, organisation);
+        return name.StartsWith(organisation, StringComparison.Ordinal) ? name : JoinNonEmpty(", ", name, organisation);
     }
 
     private string OrganisationOf(CaseSummary summary) =>
@@ -213,12 +213,12 @@ internal sealed record MorningItems(
     private string? NewsOf(MorningTask task) =>
         task.News switch
         {
-            WorkNews.New => Say("Mới", "New") + Since(task.Came),
-            WorkNews.Returned => Say("Bị trả lại", "Returned") + Since(task.Came),
+            WorkNews.New => Say("Mới", "New") + DescribeArrival(task.Came),
+            WorkNews.Returned => Say("Bị trả lại", "Returned") + DescribeArrival(task.Came),
             null => null,
         };
 
-    private string Since(Instant? at) =>
+    private string DescribeArrival(Instant? at) =>
         at switch
         {
             null => "",
@@ -231,6 +231,6 @@ internal sealed record MorningItems(
 
     private string Say(string vi, string en) => Language.Say(vi, en);
 
-    private static string Joined(string separator, params string?[] parts) =>
+    private static string JoinNonEmpty(string separator, params string?[] parts) =>
         string.Join(separator, parts.Where(part => !string.IsNullOrEmpty(part)));
 }

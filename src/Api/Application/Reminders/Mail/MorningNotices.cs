@@ -83,36 +83,36 @@ internal static class MorningNotices
                 : news.Limit;
         var daysLeft = limit.DaysLeft(today, news.Context.ReferenceData.CalendarOf(news.Case.Organisation, today));
         var reminder = news.Reminder! with { Due = limit.Due, DaysLeft = daysLeft };
-        var own = work.FirstOrDefault(item =>
+        var assignedItem = work.FirstOrDefault(item =>
             MailContext.AssigneesOf(item).Any(assignee => assignee.Person == news.Context.Person)
         );
         return new(
             news.Case.Id,
             Title: InBothLanguages(news, context => ReminderContent.Compose(reminder, context).Subject),
-            Words: InBothLanguages(news, context => string.Join('\n', Details(context))),
+            Words: InBothLanguages(news, context => string.Join('\n', DetailLines(context))),
             Passing: true,
-            Kind: InBothLanguages(news, context => $"{context.NameOf(reminder.Of)} ({Deadline(context)})")
+            Kind: InBothLanguages(news, context => $"{context.NameOf(reminder.Of)} ({DescribeDeadline(context)})")
         )
         {
             At = news.At,
             Lead = news.IsOfWatchedDay
                 ? null
                 : InBothLanguages(news, context => ReminderContent.Compose(reminder, context).Lead),
-            Item = own?.Id,
+            Item = assignedItem?.Id,
             IsToMember = IsToMember(news),
         };
 
-        string Deadline(MailContext context) =>
+        string DescribeDeadline(MailContext context) =>
             news.IsOfWatchedDay
                 ? $"{limit.Due.Print()}"
                 : $"{LimitWords.Name(limit, context.Definition).In(context.Language)}: {limit.Due.Print()}";
 
-        IEnumerable<string> Details(MailContext context)
+        IEnumerable<string> DetailLines(MailContext context)
         {
             yield return $"{context.ProcedureName}, {context.Organisation}";
             var calendarDays = limit.Due.DayNumber - today.DayNumber;
             if (!news.IsOfWatchedDay)
-                yield return Deadline(context);
+                yield return DescribeDeadline(context);
             else if (calendarDays > 0)
                 yield return context.Say($"{calendarDays} ngày nữa", $"{Plural.Format(calendarDays, "day")} to go");
             foreach (var item in work)

@@ -14,7 +14,7 @@ internal static class MorningPreview
     {
         var @case = context.Case;
         var news = new CaseNews(Id: 0, Instant.StartOf(context.AsOf), ReminderMail.From(reminded, to), context);
-        OwnWork[] tasks = [.. news.Work.Where(IsOwn).Select(TaskOf)];
+        OwnWork[] tasks = [.. news.Work.Where(IsAssignedToRecipient).Select(TaskOf)];
         if (news.IsRestricted)
         {
             var counts = new RestrictedMail(context.AsOf, tasks.Length) { Notices = tasks.Length == 0 ? 1 : 0 };
@@ -44,7 +44,7 @@ internal static class MorningPreview
         };
         return new MorningContent(mail, items, lateUnits: []).Build()!;
 
-        bool IsOwn(WorkItem item) => MailContext.AssigneesOf(item).Any(assignee => assignee.Person == to.Person);
+        bool IsAssignedToRecipient(WorkItem item) => MailContext.AssigneesOf(item).Any(assignee => assignee.Person == to.Person);
 
         OwnWork TaskOf(WorkItem item)
         {

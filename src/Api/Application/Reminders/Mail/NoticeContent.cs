@@ -20,7 +20,7 @@ internal static class NoticeContent
                 // a merge field may contain text that somebody typed over several lines
                 Subject = notice.Subject.In(context.Language).CollapseWhitespace(),
                 Kind = context.NameOf(notice.Step),
-                Greeting = words.Say("greeting", ("name", context.Name)),
+                Greeting = words.Format("greeting", ("name", context.Name)),
                 Lead = "",
                 Lines =
                 [
@@ -35,7 +35,7 @@ internal static class NoticeContent
                         .Split(LineEnds, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
                 ],
                 Button = context.Button(context.WorkItemFor(null)),
-                Footer = words.Say("footer"),
+                Footer = words.Format("footer"),
             };
 
     private static MailContent ForRestrictedStep(MailContext context, MailWords words) =>
@@ -43,13 +43,13 @@ internal static class NoticeContent
         {
             Language = context.Language,
             Subject = $"{context.Say("Thông báo về hồ sơ", "Notice about case")} {context.Case.Number}",
-            Greeting = words.Say("greeting", ("name", context.Name)),
+            Greeting = words.Format("greeting", ("name", context.Name)),
             Lead = context.Say(
                 "Có thông báo mới trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.",
                 "There is a new notice in this case. Sign in to read it."
             ),
             Lines = [new(context.Say("Hồ sơ", "Case"), context.Case.Number)],
             Button = context.Button(null),
-            Footer = words.Say("footer"),
+            Footer = words.Format("footer"),
         };
 }

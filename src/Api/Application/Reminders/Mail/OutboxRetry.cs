@@ -15,21 +15,21 @@ internal static class OutboxRetry
     /// cause, so
     /// another email goes first after the pause.
     /// </summary>
-    public static TimeSpan AfterServerFault(bool repeated) => repeated ? MaxPause : 2 * SendingRound.Pause;
+    public static TimeSpan PauseAfterServerFault(bool repeated) => repeated ? MaxPause : 2 * SendingRound.Pause;
 
     /// <summary>
     /// If it is unknown whether the server received an email, it is sent once more. The delay lets the server finish
     /// with the first copy.
     /// </summary>
-    public static readonly TimeSpan AfterDoubt = TimeSpan.FromHours(1);
+    public static readonly TimeSpan PauseWhenInDoubt = TimeSpan.FromHours(1);
 
     /// <summary>The answer that the outbox shows for a message that fails within this program.</summary>
-    public const string SetAside = "Tạm gác vì lỗi; xem trang Tình trạng hệ thống";
+    public const string SetAsideAnswer = "Tạm gác vì lỗi; xem trang Tình trạng hệ thống";
 
-    public static readonly TimeSpan WhileSetAside = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan PauseWhileSetAside = TimeSpan.FromMinutes(5);
 
     /// <summary>The pause after so many tries: a minute, then twice as long each time, an hour at most; null after three days of trying.</summary>
-    public static TimeSpan? After(int tries)
+    public static TimeSpan? PauseAfter(int tries)
     {
         var pause = FirstPause;
         var waited = TimeSpan.Zero;

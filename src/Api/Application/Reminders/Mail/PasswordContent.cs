@@ -6,18 +6,18 @@ namespace Procedures.Api.Application.Reminders.Mail;
 internal static class PasswordContent
 {
     /// <summary>What the outbox's page shows in place of the password.</summary>
-    public const string Hidden = "••••";
+    public const string MaskedPassword = "••••";
 
-    public static MailContent Compose(PasswordMail mail, string to, string password, MailLinks addresses) =>
+    public static MailContent Compose(PasswordMail mail, string recipientName, string password, MailLinks links) =>
         new()
         {
             Language = Language.Vietnamese,
             Subject = "Mật khẩu dùng một lần của đồng chí",
-            Greeting = $"Kính gửi đồng chí {to},",
+            Greeting = $"Kính gửi đồng chí {recipientName},",
             Lead = "Đồng chí đã có tài khoản để xử lý hồ sơ của chi bộ, cấp ủy. Tên đăng nhập được báo riêng.",
             Lines = [new("Mật khẩu dùng một lần", password), new("Dùng được đến hết ngày", mail.LastDay.Print())],
             Paragraphs = ["Lần đầu đăng nhập, đồng chí đặt mật khẩu của mình."],
-            Button = new("Đăng nhập", addresses.SignIn),
+            Button = new("Đăng nhập", links.SignIn),
             Footer = "Thư tự động của hệ thống Quy trình công tác Đảng.",
         };
 }

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 internal static class PublicAgenda
 {
     /// <summary>The printed invitation to a regular meeting has the same items if none were typed.</summary>
-    private static readonly Text[] Usual =
+    private static readonly Text[] DefaultItems =
     [
         new("Thông tin thời sự, phổ biến văn bản của cấp trên", "News, and documents from the level above"),
         new("Đánh giá kết quả thực hiện nhiệm vụ tháng trước", "Review of last month's tasks"),
@@ -22,7 +22,7 @@ internal static class PublicAgenda
     ];
 
     /// <summary>In a small cell, even the name of a procedure would tell whom it is about.</summary>
-    private static readonly Text AboutPeople = new("Công tác đảng viên", "Membership matters");
+    private static readonly Text MembershipMatters = new("Công tác đảng viên", "Membership matters");
 
     private static readonly Text ItemsOfSitting = new("Xem xét các hồ sơ trình hội nghị", "Cases before the sitting");
 
@@ -43,7 +43,7 @@ internal static class PublicAgenda
             return typed;
 
         var isRegular = meeting is { Body.IsCell: true, Convening.ByItself: not null };
-        var opening = typed.Length == 0 && isRegular ? Usual : [];
+        var opening = typed.Length == 0 && isRegular ? DefaultItems : [];
         Text[] items = meeting.IsSitting && @case.Agenda is { IsEmpty: false } ? [ItemsOfSitting] : [];
         var waiting = openSteps
             .Select(open => BusinessOf(open, meeting, definitions))
@@ -61,10 +61,10 @@ internal static class PublicAgenda
         var procedure = definitions.OuterOf(definition);
         if (procedure.Class.IsNeedToKnow() || step.Class.IsNeedToKnow())
             return null;
-        var isLine = open.IsOnSheet && meeting.Lines is { } sheet && step.Together?.Sheet == sheet;
+        var isOnMeetingSheet = open.IsOnSheet && meeting.Lines is { } sheet && step.Together?.Sheet == sheet;
         var isVote = meeting.TakesVotes && step is Vote { Body.IsCell: true };
-        if (!isLine && !isVote)
+        if (!isOnMeetingSheet && !isVote)
             return null;
-        return procedure.SubjectKind == Subject.OrganisationKind ? procedure.Name : AboutPeople;
+        return procedure.SubjectKind == Subject.OrganisationKind ? procedure.Name : MembershipMatters;
     }
 }

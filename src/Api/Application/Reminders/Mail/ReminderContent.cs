@@ -21,7 +21,7 @@ internal static class ReminderContent
         if (context.Definition?.Spans.FirstOrDefault(span => span.Id == reminder.Of) is { ComesByItself: true })
             return ForWatchedDate(reminder, context, step, words);
         var isAssignee = reminder.As == "handler" || context.WorkItemFor(reminder.Deadline) is not null;
-        var lead = words.Say(
+        var lead = words.Format(
             isAssignee || stage.DaysLate == 0 ? $"lead{stage.Name}" : "leadAbove",
             ("step", step),
             ("case", context.CaseName),
@@ -34,19 +34,19 @@ internal static class ReminderContent
         return new MailContent
         {
             Language = context.Language,
-            Subject = words.Say(
+            Subject = words.Format(
                 "subject",
-                ("state", words.Say($"state{stage.Name}", ("count", stage.Days))),
+                ("state", words.Format($"state{stage.Name}", ("count", stage.Days))),
                 ("step", step),
                 ("case", context.CaseName),
                 ("number", @case.Number)
             ),
-            Greeting = words.Say("greeting", ("name", context.Name)),
+            Greeting = words.Format("greeting", ("name", context.Name)),
             Lead = lead,
             Lines = lines.RemoveAll(line => lead.Contains(line.Value, StringComparison.Ordinal)),
             Paragraphs = [.. WhatToDo(reminder, context, words, stage, isAssignee)],
             Button = context.Button(isAssignee ? context.WorkItemFor(reminder.Deadline) : null),
-            Footer = words.Say("footer"),
+            Footer = words.Format("footer"),
         };
     }
 
@@ -67,8 +67,8 @@ internal static class ReminderContent
         lines.Add(new(context.Say("Đơn vị", "Organisation"), context.Organisation));
         var isOnlyAssignee =
             isAssignee && context.Case.WorkItems.GetValueOrDefault(deadline?.WorkItem ?? 0)?.Assignees.Length == 1;
-        if (!isOnlyAssignee && context.AssigneeNamesFor(reminder.Deadline) is { } handlers)
-            lines.Add(new(context.Say("Người xử lý", "Assignee"), handlers));
+        if (!isOnlyAssignee && context.AssigneeNamesFor(reminder.Deadline) is { } assigneeNames)
+            lines.Add(new(context.Say("Người xử lý", "Assignee"), assigneeNames));
         var explanation =
             deadline is { Explanation: { Vi.Length: > 0 } words } && deadline.Due == reminder.Due
                 ? $" ({words.In(context.Language)})"
@@ -110,7 +110,7 @@ internal static class ReminderContent
                 is { } instructions
         )
             yield return instructions;
-        yield return words.Say(
+        yield return words.Format(
             (isAssignee, stage.DaysLate > 0) switch
             {
                 (true, false) => "askLeft",
@@ -128,16 +128,16 @@ internal static class ReminderContent
         return new()
         {
             Language = context.Language,
-            Subject = words.Say("daySubject", ("step", name), ("case", context.CaseName), ("due", due)),
-            Greeting = words.Say("greeting", ("name", context.Name)),
-            Lead = words.Say("dayLead", ("step", name), ("case", context.CaseName), ("due", due)),
+            Subject = words.Format("daySubject", ("step", name), ("case", context.CaseName), ("due", due)),
+            Greeting = words.Format("greeting", ("name", context.Name)),
+            Lead = words.Format("dayLead", ("step", name), ("case", context.CaseName), ("due", due)),
             Lines =
             [
                 new(context.Say("Hồ sơ", "Case"), $"{context.Case.Number} · {context.ProcedureName}"),
                 new(context.Say("Đơn vị", "Organisation"), context.Organisation),
             ],
             Button = context.Button(context.WorkItemFor(reminder.Deadline)),
-            Footer = words.Say("footer"),
+            Footer = words.Format("footer"),
         };
     }
 
@@ -155,8 +155,8 @@ internal static class ReminderContent
         return new MailContent
         {
             Language = context.Language,
-            Subject = $"{words.Say($"state{stage.Name}", ("count", stage.Days))}: {name} ({context.Case.Number})",
-            Greeting = words.Say("greeting", ("name", context.Name)),
+            Subject = $"{words.Format($"state{stage.Name}", ("count", stage.Days))}: {name} ({context.Case.Number})",
+            Greeting = words.Format("greeting", ("name", context.Name)),
             Lead = context.Say(
                 "Đồng chí có một việc trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.",
                 "You have a task in this case. Sign in to see the details."
@@ -167,7 +167,7 @@ internal static class ReminderContent
                 new(context.Say("Hạn", "Due"), reminder.Due.Describe(context.Language)),
             ],
             Button = context.Button(context.WorkItemFor(reminder.Deadline)),
-            Footer = words.Say("footer"),
+            Footer = words.Format("footer"),
         };
     }
 

@@ -8,22 +8,22 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class RestrictedContent
 {
-    public static MailContent Compose(RestrictedMail mail, MailLinks addresses, Language language)
+    public static MailContent Compose(RestrictedMail mail, MailLinks links, Language language)
     {
-        var ofTasks = Compose(mail.Count, mail.Day, null, addresses, language);
+        var taskEmail = Compose(mail.Count, mail.Day, null, links, language);
         if (mail.Notices == 0)
-            return ofTasks;
+            return taskEmail;
         var notices = new Text(
             $"Đồng chí có {mail.Notices} thông báo cần xem",
             $"You have {Plural.Format(mail.Notices, "notice")} to read"
         ).In(language);
         if (mail.Count > 0)
-            return ofTasks with { Paragraphs = [$"{notices}: {addresses.OfNotices}"] };
-        return ofTasks with
+            return taskEmail with { Paragraphs = [$"{notices}: {links.OfNotices}"] };
+        return taskEmail with
         {
             Subject = notices,
             Lead = $"{notices}.",
-            Button = new(new Text("Xem thông báo", "View notices").In(language), addresses.OfNotices),
+            Button = new(new Text("Xem thông báo", "View notices").In(language), links.OfNotices),
         };
     }
 
@@ -31,7 +31,7 @@ internal static class RestrictedContent
     public static MailContent Compose(MailContext context, DateOnly? due) =>
         Compose(1, context.AsOf, due, context.Addresses, context.Language);
 
-    private static MailContent Compose(int count, DateOnly day, DateOnly? due, MailLinks addresses, Language language)
+    private static MailContent Compose(int count, DateOnly day, DateOnly? due, MailLinks links, Language language)
     {
         var headline = language.Say(
             $"Đồng chí có {count} việc cần xử lý",
@@ -45,7 +45,7 @@ internal static class RestrictedContent
             Greeting = greeting.UpperFirst(),
             Lead = headline + ".",
             Lines = due is { } dueDate ? [new(language.Say("Ngày", "Date"), dueDate.Describe(language))] : [],
-            Button = new(language.Say("Mở Việc của tôi", "Open My tasks"), addresses.OfWork),
+            Button = new(language.Say("Mở Việc của tôi", "Open My tasks"), links.OfWork),
             Footer = language.Say(
                 "Nội dung chỉ xem được sau khi đăng nhập. Thư này chỉ đếm những việc không được nêu qua thư; các thư khác không tính những việc ấy.",
                 "Sign in to see the details. This email counts only restricted tasks, which cannot be "

@@ -9,13 +9,13 @@ internal sealed partial class SendingRound
     /// <summary>Servers count their limits by the minute, so a pause lasts that long.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
 
-    private const int FullBatch = 200;
+    private const int FullBatchSize = 200;
 
     /// <summary>
     /// Small, because composing an email takes time, and a server that has just refused will probably accept only a
     /// few.
     /// </summary>
-    private const int BatchAfterPause = 20;
+    private const int BatchSizeAfterPause = 20;
 
     private readonly MailServerState before;
     private readonly int? perMinute;
@@ -43,8 +43,8 @@ internal sealed partial class SendingRound
         {
             if (isPaused || hasEmptiedQueue || refusal is not null)
                 return 0;
-            var batch = before.Paused && !HasAccepted ? BatchAfterPause : FullBatch;
-            return perMinute is { } most ? Math.Clamp(most - offeredBefore - offered, 0, batch) : batch;
+            var batch = before.Paused && !HasAccepted ? BatchSizeAfterPause : FullBatchSize;
+            return perMinute is { } limit ? Math.Clamp(limit - offeredBefore - offered, 0, batch) : batch;
         }
     }
 
@@ -54,7 +54,7 @@ internal sealed partial class SendingRound
     /// <summary>The answer with which the server has stopped this round.</summary>
     public RecipientResult? Refusal => refusal;
 
-    public bool WantsSecondConnection(int firstBatch) => perMinute is null && firstBatch == FullBatch;
+    public bool WantsSecondConnection(int firstBatch) => perMinute is null && firstBatch == FullBatchSize;
 
     /// <summary>
     /// Emails that fall due from now on wait for the next round. Otherwise a steady trickle would take a connection for
@@ -62,23 +62,23 @@ internal sealed partial class SendingRound
     /// </summary>
     public void NoteEmptyQueue() => hasEmptiedQueue = true;
 
-    public void Note(RecipientResult result)
+    public void RecordResult(RecipientResult result)
     {
         Interlocked.Increment(ref offered);
         if (result.Verdict == MailVerdict.Accepted)
             Interlocked.Increment(ref accepted);
         // administrators read the answer, and must not learn who gets a restricted email
         if (result.ConcernsServer)
-            refusal = result with { Text = Address().Replace(result.Text, "…") };
+            refusal = result with { Text = EmailAddressPattern().Replace(result.Text, "…") };
     }
 
     public MailServerState End(DateTimeOffset now)
     {
         // a server that takes some emails and then asks for a pause works as it should
-        var onlySlow = HasAccepted && refusal?.Verdict == MailVerdict.Temporary;
-        return new(now, offeredBefore + offered, Paused: refusal is not null, Fault: onlySlow ? null : refusal?.Answer);
+        var isOnlyThrottled = HasAccepted && refusal?.Verdict == MailVerdict.Temporary;
+        return new(now, offeredBefore + offered, Paused: refusal is not null, Fault: isOnlyThrottled ? null : refusal?.Answer);
     }
 
     [GeneratedRegex(@"[^\s<>@]+@[^\s<>]+")]
-    private static partial Regex Address();
+    private static partial Regex EmailAddressPattern();
 }

@@ -11,7 +11,7 @@ internal static class BriefContent
     public static MailContent Compose(
         Brief brief,
         IEnumerable<MailSection> others,
-        MailLinks addresses,
+        MailLinks links,
         Language language
     )
     {
@@ -25,7 +25,7 @@ internal static class BriefContent
             new(SituationWords.MoreNews.In(language), [.. brief.News.Skip(SituationView.MaxNews).Select(NewsItem)]),
             SectionOf(brief.Changes),
         ];
-        var asOf = new MailButton(brief.AsOf, addresses.GetUrl("/"));
+        var asOf = new MailButton(brief.AsOf, links.GetUrl("/"));
         return new MailContent
         {
             Language = language,
@@ -33,9 +33,9 @@ internal static class BriefContent
             Greeting = $"{brief.Unit} · {brief.Week}",
             Lead = brief.News.Count == 0 ? brief.Headline : "",
             Sections = [.. sections.Where(section => !section.Items.IsEmpty)],
-            Links = brief.MoreWork is { } more ? [new(more, addresses.OfWork), asOf] : [asOf],
+            Links = brief.MoreWork is { } more ? [new(more, links.OfWork), asOf] : [asOf],
             Footer =
-                $"{new Text("Đổi cách nhận thư", "Change your email preferences").In(language)}: {addresses.OfDigest}",
+                $"{new Text("Đổi cách nhận thư", "Change your email preferences").In(language)}: {links.OfDigest}",
         };
 
         MailSection SectionOf(BriefPart part) => new(part.Title, [.. part.Lines.Select(ItemOf)]);
@@ -44,7 +44,7 @@ internal static class BriefContent
             new(
                 line.Lead,
                 line.Sentences(),
-                new(line.Button, addresses.GetUrl(line.Address)),
+                new(line.Button, links.GetUrl(line.Address)),
                 State: $"{new Text("Mức", "Status").In(language)}: {line.Signal.Name().In(language)}",
                 Pressing: line.Signal == Signal.Poor
             );
@@ -56,13 +56,13 @@ internal static class BriefContent
                     new(
                         followUps.Words,
                         followUps.LatestAnswers ?? "",
-                        new(new Text("Xem", "View").In(language), addresses.GetUrl(followUps.Address))
+                        new(new Text("Xem", "View").In(language), links.GetUrl(followUps.Address))
                     ),
                 ]
                 : [];
 
         MailItem ItemOf(BriefLine line) =>
-            new(line.Title, line.Note, new(line.Button, addresses.GetUrl(line.Address)), line.State, line.IsPressing);
+            new(line.Title, line.Note, new(line.Button, links.GetUrl(line.Address)), line.State, line.IsPressing);
     }
 
     /// <summary>A phone shows only the beginning of a subject, so bad news comes first.</summary>

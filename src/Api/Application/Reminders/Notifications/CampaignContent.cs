@@ -13,49 +13,49 @@ internal static class CampaignContent
 {
     public static MailContent Compose(
         CampaignMail mail,
-        string name,
+        string recipientName,
         MailWords words,
-        MailLinks addresses,
+        MailLinks links,
         Language language
     )
     {
         var late = mail.Lines.Sum(line => line.Count);
-        string Line(CampaignMailLine line) =>
+        string FormatLine(CampaignMailLine line) =>
             $"- {language.Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? language.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
         return new MailContent
         {
             Language = language,
-            Subject = words.Say(
+            Subject = words.Format(
                 "subject",
                 ("unit", mail.Unit),
                 ("count", language.Number(late)),
                 ("campaign", mail.Campaign)
             ),
-            Greeting = words.Say("greeting", ("name", name)),
-            Lead = words.Say(mail.IsAhead ? "leadAhead" : "leadLate", ("unit", mail.Unit), ("campaign", mail.Campaign)),
+            Greeting = words.Format("greeting", ("name", recipientName)),
+            Lead = words.Format(mail.IsAhead ? "leadAhead" : "leadLate", ("unit", mail.Unit), ("campaign", mail.Campaign)),
             Paragraphs =
             [
-                .. mail.Lines.Select(Line),
+                .. mail.Lines.Select(FormatLine),
                 .. mail.Note is { Length: > 0 } note ? [note] : Array.Empty<string>(),
             ],
             Button = new(
                 language.Say("Xem danh sách", "View the list"),
-                addresses.ToCampaign(mail.Id, mail.UnitId, isLate: !mail.IsAhead)
+                links.ToCampaign(mail.Id, mail.UnitId, isLate: !mail.IsAhead)
             ),
-            Footer = words.Say("footer"),
+            Footer = words.Format("footer"),
         };
     }
 
     public static MailContent Compose(
         CampaignWeekMail mail,
-        string name,
+        string recipientName,
         MailWords words,
-        MailLinks addresses,
+        MailLinks links,
         Language language
     )
     {
         var total = TotalOf(mail);
-        string Line(CampaignWeekUnit unit) =>
+        string FormatLine(CampaignWeekUnit unit) =>
             language.Say(
                 $"- {unit.Name}: hoàn thành {language.Number(unit.Done)}/{language.Number(unit.Scope)}",
                 $"- {unit.Name}: {language.Number(unit.Done)} of {language.Number(unit.Scope)} done"
@@ -68,22 +68,22 @@ internal static class CampaignContent
         return new MailContent
         {
             Language = language,
-            Subject = words.Say(
+            Subject = words.Format(
                 "subject",
                 ("campaign", mail.Campaign),
                 ("done", total.FractionIn(language)),
                 ("day", mail.Day.Print())
             ),
-            Greeting = words.Say("greeting", ("name", name)),
-            Lead = words.Say(
+            Greeting = words.Format("greeting", ("name", recipientName)),
+            Lead = words.Format(
                 "lead",
                 ("done", total.FractionIn(language)),
                 ("counted", mail.Counted.In(language)),
                 ("share", total.PercentIn(language))
             ),
-            Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(Line)],
-            Button = new(language.Say("Xem bảng theo dõi", "View progress"), addresses.ToBoard(mail.Id)),
-            Footer = words.Say("footer"),
+            Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(FormatLine)],
+            Button = new(language.Say("Xem bảng theo dõi", "View progress"), links.ToBoard(mail.Id)),
+            Footer = words.Format("footer"),
         };
     }
 

@@ -15,10 +15,10 @@ internal static class DigestContent
 {
     public static MailContent Compose(
         DigestMail mail,
-        string name,
+        string recipientName,
         IReadOnlyDictionary<CaseId, CaseSummary> cases,
         ReferenceData referenceData,
-        MailLinks addresses,
+        MailLinks links,
         Language language
     )
     {
@@ -28,39 +28,39 @@ internal static class DigestContent
         return new MailContent
         {
             Language = language,
-            Subject = texts.Say(
+            Subject = texts.Format(
                 "subject",
                 ("day", mail.Day.Describe(language)),
-                ("counts", string.Join(", ", groups.Select(group => words.Count(group.Key, group.Count()))))
+                ("counts", string.Join(", ", groups.Select(group => words.DescribeCount(group.Key, group.Count()))))
             ),
-            Greeting = texts.Say("greeting", ("name", name)),
-            Lead = texts.Say("lead", ("count", mail.Lines.Length + mail.More)),
+            Greeting = texts.Format("greeting", ("name", recipientName)),
+            Lead = texts.Format("lead", ("count", mail.Lines.Length + mail.More)),
             Sections =
             [
                 .. groups.Select(group => new MailSection(
                     words.Title(group.Key, group.Count()),
-                    [.. group.Select(line => Item(line, cases[line.Case], words, addresses))]
+                    [.. group.Select(line => Item(line, cases[line.Case], words, links))]
                 )),
             ],
             Paragraphs = [.. ClosingParagraphs(mail, texts)],
-            Button = new(words.Say("Xem tất cả", "View all"), addresses.OfWork),
-            Footer = texts.Say("footer", ("address", addresses.OfDigest)),
+            Button = new(words.Say("Xem tất cả", "View all"), links.OfWork),
+            Footer = texts.Format("footer", ("address", links.OfDigest)),
         };
     }
 
-    private static MailItem Item(DigestMailLine line, CaseSummary @case, DigestWords words, MailLinks addresses) =>
+    private static MailItem Item(DigestMailLine line, CaseSummary @case, DigestWords words, MailLinks links) =>
         new(
             words.Lead(line),
             words.Text(line, @case),
-            new(words.Say("Mở hồ sơ", "Open the case"), addresses.ToCase(line.Case))
+            new(words.Say("Mở hồ sơ", "Open the case"), links.ToCase(line.Case))
         );
 
     private static IEnumerable<string> ClosingParagraphs(DigestMail mail, MailWords texts)
     {
         if (mail.More > 0)
-            yield return texts.Say("more", ("count", mail.More));
+            yield return texts.Format("more", ("count", mail.More));
         if (mail.Known > 0)
-            yield return texts.Say("known", ("count", mail.Known));
+            yield return texts.Format("known", ("count", mail.Known));
     }
 }
 
@@ -88,7 +88,7 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
         };
 
     /// <summary>"2 quá hạn pháp định", for the subject.</summary>
-    public string Count(Consequence consequence, int count) =>
+    public string DescribeCount(Consequence consequence, int count) =>
         consequence switch
         {
             Consequence.StatutoryLate => Say(

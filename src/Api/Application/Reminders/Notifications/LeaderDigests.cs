@@ -47,37 +47,37 @@ public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenc
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        var (mailed, off, queued) = await store.MailedLinesAsync(
+        var (mailed, isOptedOut, queuedAt) = await store.MailedLinesAsync(
             viewer.Person,
             MorningMails.KeyOf(viewer.Person, today),
             cancel
         );
         if (LeaderOf(viewer) is not { } leader)
-            return new(false, !off, today, current.Calendars.Province.IsWorkingDay(today), queued?.InVietnam, []);
-        var soon = MorningMails.DueSoonDays(current, today);
-        var until = MorningMails.LookAheadDate(current, today, soon);
-        var items = await store.OwnItemsAsync(leader.Person, until, current, today, cancel);
+            return new(false, !isOptedOut, today, current.Calendars.Province.IsWorkingDay(today), queuedAt?.InVietnam, []);
+        var dueSoonDays = MorningMails.DueSoonDays(current, today);
+        var until = MorningMails.LookAheadDate(current, today, dueSoonDays);
+        var items = await store.ItemsOfAssigneeAsync(leader.Person, until, current, today, cancel);
         foreach (var unit in leader.Leads)
             items.AddRange(await store.ItemsOfLeaderAsync(unit, until, current, today, cancel));
         if (leader.Administrator)
             items.AddRange(await store.ParkedAsync(current, today, cancel));
-        var found = items
+        var itemsByDeadline = items
             .Where(item => !(item.Item.Secret && viewer.IsUnconfirmed))
             .DistinctBy(item => (item.Item.Case, item.Item.Deadline))
             .ToDictionary(item => (item.Item.Case, item.Item.Deadline));
-        var lines = Digest.Lines(
-            new DigestBoard(found.Values.Select(item => item.Item), current.Directory, today).For(leader),
+        var lines = Digest.BuildLines(
+            new DigestBoard(itemsByDeadline.Values.Select(item => item.Item), current.Directory, today).For(leader),
             mailed,
             today,
-            soon
+            dueSoonDays
         );
         var words = new DigestWords(current, today, language);
         return new(
             true,
-            !off,
+            !isOptedOut,
             today,
             MorningMails.IsWorkingDayOf(leader, [], current, today),
-            queued?.InVietnam,
+            queuedAt?.InVietnam,
             [
                 .. lines
                     .GroupBy(line => line.Consequence)
@@ -91,7 +91,7 @@ public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenc
 
         DigestLineView ViewOf(DigestLine line)
         {
-            var open = found[(line.Item.Case, line.Item.Deadline)];
+            var open = itemsByDeadline[(line.Item.Case, line.Item.Deadline)];
             var mailLine = LineOf(line, open, today);
             return new DigestLineView(
                 line.Item.Case.ToString(),

@@ -16,8 +16,8 @@ internal sealed record LimitWarning(MorningWarning Line, bool IsNews, bool Cause
 /// <summary>Decides which leaders are warned about each statutory limit before it passes.</summary>
 internal sealed class LimitWarnings
 {
-    private const int MaxOfOwnStaff = 30;
-    private const int MaxOfLowerUnits = 5;
+    private const int MaxStaffWarnings = 30;
+    private const int MaxLowerUnitWarnings = 5;
 
     private readonly ReferenceData referenceData;
     private readonly DateOnly today;
@@ -38,7 +38,7 @@ internal sealed class LimitWarnings
     {
         (this.dailyReaders, this.referenceData, this.today) = (dailyReaders, referenceData, today);
         fewDays = MorningMails.DueSoonDays(referenceData, today);
-        Running[] all = [.. limits.Select(Judge)];
+        Running[] all = [.. limits.Select(AssessRisk)];
         atRisk = Array.FindAll(all, limit => limit.IsAtRisk);
         byResponsibleUnit = all.SelectMany(limit => ResponsibleUnits(limit.Item), (limit, unit) => (limit, unit))
             .ToLookup(pair => pair.unit, pair => pair.limit);
@@ -49,50 +49,50 @@ internal sealed class LimitWarnings
     /// <summary>
     /// Returns the limits for which the reader is responsible. In a brief, the most urgent ones of lower units follow.
     /// </summary>
-    public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ReportedDeadline> told)
+    public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ReportedDeadline> reported)
     {
-        var toldOn = told.Where(line => line.Consequence == Consequence.DueSoon)
+        var reportedOn = reported.Where(line => line.Consequence == Consequence.DueSoon)
             .ToDictionary(line => (line.Case, line.Deadline, line.Due), line => (DateOnly?)line.On);
         // A province's leaders are responsible for the heads of all its committees, which would mean an email every
         // day.
         var leadsProvince = reader.BriefUnit == Tree.Root;
         var looksAhead = reader.IsBriefDue && (leadsProvince || reader.Rhythm == MailRhythm.Weekly);
-        Running[] ofStaff =
+        Running[] staffLimits =
         [
             .. reader
                 .Leader.Leads.SelectMany(unit => byResponsibleUnit[unit])
                 .Where(limit => limit.IsAtRisk || (looksAhead && DaysLeft(limit, reader.NextBriefDay!.Value) < fewDays))
-                .Where(IsOfOthers)
+                .Where(IsReaderUninvolved)
                 .Distinct()
                 .OrderBy(limit => limit.Item.Due),
         ];
         if (!reader.IsBriefDue)
-            return [.. ofStaff.Select(WarningOf).Where(warning => warning.IsNews).Take(MaxOfOwnStaff)];
+            return [.. staffLimits.Select(WarningOf).Where(warning => warning.IsNews).Take(MaxStaffWarnings)];
 
         var unitPath = Tree.PathAt(reader.BriefUnit!.Value, today);
-        var ofLowerUnits = atRisk
-            .Where(limit => limit.Item.UnitPath.StartsWith(unitPath, StringComparison.Ordinal) && IsOfOthers(limit))
-            .Except(ofStaff)
+        var lowerUnitWarnings = atRisk
+            .Where(limit => limit.Item.UnitPath.StartsWith(unitPath, StringComparison.Ordinal) && IsReaderUninvolved(limit))
+            .Except(staffLimits)
             .Select(limit => new LimitWarning(limit.Line, IsNews: false, CausesMail: false));
-        return [.. ofStaff.Select(WarningOf).Take(MaxOfOwnStaff), .. ofLowerUnits.Take(MaxOfLowerUnits)];
+        return [.. staffLimits.Select(WarningOf).Take(MaxStaffWarnings), .. lowerUnitWarnings.Take(MaxLowerUnitWarnings)];
 
-        bool IsOfOthers(Running limit) => !IsInvolved(reader.Person, limit.Item);
+        bool IsReaderUninvolved(Running limit) => !IsInvolved(reader.Person, limit.Item);
 
         LimitWarning WarningOf(Running limit)
         {
-            var last = toldOn.GetValueOrDefault((limit.Item.Case.Id, limit.Item.Deadline, limit.Item.Due));
+            var lastReportedOn = reportedOn.GetValueOrDefault((limit.Item.Case.Id, limit.Item.Deadline, limit.Item.Due));
             var isNear = DaysLeft(limit, today) <= fewDays;
-            var isNews = last is null || (isNear && DaysLeft(limit, last.Value) > fewDays);
+            var isNews = lastReportedOn is null || (isNear && DaysLeft(limit, lastReportedOn.Value) > fewDays);
             var cannotWait = leadsProvince
-                ? isNear && last is null && PlacesOf(limit.Item).Contains(Tree.Root)
+                ? isNear && lastReportedOn is null && PlacesOf(limit.Item).Contains(Tree.Root)
                 : isNear || reader.BriefUnit is null;
-            var isFirst = ResponsibleUnits(limit.Item).Any(unit => FirstToWarn(unit, limit.Item) == reader.Person);
-            return new(limit.Line, isNews, isNews && cannotWait && isFirst);
+            var isFirstToWarn = ResponsibleUnits(limit.Item).Any(unit => FirstToWarn(unit, limit.Item) == reader.Person);
+            return new(limit.Line, isNews, isNews && cannotWait && isFirstToWarn);
         }
     }
 
     /// <summary>If there are parallel tasks, the risk comes from the one that needs the most days.</summary>
-    private Running Judge(OverdueItem item)
+    private Running AssessRisk(OverdueItem item)
     {
         var definition = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
         var limit = new TimeLimit(item.IsSpan ? LimitKind.Span : LimitKind.Step, item.Of, item.Due, Statutory: true);

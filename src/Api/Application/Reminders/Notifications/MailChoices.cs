@@ -21,7 +21,7 @@ public sealed class MailChoices(
     ReferenceDataCache referenceData
 )
 {
-    private static readonly (MailRhythm Rhythm, string Rule)[] Optional =
+    private static readonly (MailRhythm Rhythm, string Rule)[] OptionalRhythms =
     [
         (MailRhythm.Weekly, "digest.allow-weekly"),
         (MailRhythm.Urgent, "digest.allow-urgent-only"),
@@ -38,14 +38,14 @@ public sealed class MailChoices(
             {
                 Rhythm = RhythmOf(choice, current, viewer.Today),
             },
-            [.. Allowed(current, viewer.Today)],
+            [.. AllowedRhythms(current, viewer.Today)],
             reportsBelow
         );
     }
 
     public async Task<Refusal?> SetAsync(Viewer viewer, MailRhythm? choice)
     {
-        if (choice is not { } rhythm || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
+        if (choice is not { } rhythm || !AllowedRhythms(referenceData.Current, viewer.Today).Contains(rhythm))
             return Refusal.Invalid(
                 "rhythm",
                 "Đề nghị chọn một cách nhận thư.",
@@ -62,10 +62,10 @@ public sealed class MailChoices(
 
     /// <summary>A choice that the office no longer allows counts as daily.</summary>
     internal static MailRhythm RhythmOf(MailChoice? choice, ReferenceData current, DateOnly today) =>
-        choice is not null && Allowed(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailRhythm.Daily;
+        choice is not null && AllowedRhythms(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailRhythm.Daily;
 
-    private static IEnumerable<MailRhythm> Allowed(ReferenceData current, DateOnly today) =>
-        Optional
+    private static IEnumerable<MailRhythm> AllowedRhythms(ReferenceData current, DateOnly today) =>
+        OptionalRhythms
             .Where(option =>
                 current.Rules.GetValue(option.Rule, today, current.Province).Content is FlagRule { On: true }
             )

@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <summary>Writes the email of an outbox row from the entry that caused it and the current state of the case.</summary>
 [Singleton]
-public sealed class MailWriter(MailLinks addresses, ReferenceDataCache referenceData, AccountStore accounts)
+public sealed class MailWriter(MailLinks links, ReferenceDataCache referenceData, AccountStore accounts)
 {
     /// <summary>Returns the cases that are named by emails about several cases.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
@@ -79,29 +79,29 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
         switch (StandaloneModelOf(mail))
         {
             case MorningMail moved when mail.Kind == MailKinds.MovedWork:
-                return MovedWorkMails.WithFooter(WriteMorning(Without(moved, IsDone), summaries, language));
+                return MovedWorkMails.WithFooter(WriteMorning(WithoutDoneTasks(moved, IsDone), summaries, language));
             case MorningMail morning:
-                return WriteMorning(Without(morning, IsDone), summaries, language);
+                return WriteMorning(WithoutDoneTasks(morning, IsDone), summaries, language);
             case FollowUpMail followUp:
-                return FollowUpWords.Mail(followUp, mail.Name, addresses, language);
+                return FollowUpWords.ComposeMail(followUp, mail.Name, links, language);
             case RestrictedMail restricted:
-                return RestrictedContent.Compose(restricted, addresses, language);
+                return RestrictedContent.Compose(restricted, links, language);
             case AccessRequestMail request:
-                return RequestWords.Mail(request, mail.Name, addresses, language);
+                return RequestWords.Mail(request, mail.Name, links, language);
             case VoteBaseMail voteBase:
-                return VoteBaseNotices.Mail(voteBase, mail.Name, addresses, language);
+                return VoteBaseNotices.Mail(voteBase, mail.Name, links, language);
             case PasswordMail password:
-                return PasswordContent.Compose(password, mail.Name, PasswordContent.Hidden, addresses);
+                return PasswordContent.Compose(password, mail.Name, PasswordContent.MaskedPassword, links);
             case AccountMail account:
-                return AccountContent.Compose(account, mail.Name, addresses, language);
+                return AccountContent.Compose(account, mail.Name, links, language);
             case HealthMail health:
-                return HealthContent.Compose(health, mail.Name, addresses, language);
+                return HealthContent.Compose(health, mail.Name, links, language);
             case CampaignMail campaign:
-                return CampaignContent.Compose(campaign, mail.Name, TextsOf(MailKinds.Campaign), addresses, language);
+                return CampaignContent.Compose(campaign, mail.Name, TextsOf(MailKinds.Campaign), links, language);
             case CampaignWeekMail week:
-                return CampaignContent.Compose(week, mail.Name, TextsOf(MailKinds.CampaignWeek), addresses, language);
+                return CampaignContent.Compose(week, mail.Name, TextsOf(MailKinds.CampaignWeek), links, language);
             case DigestMail digest:
-                return DigestContent.Compose(digest, mail.Name, summaries, referenceData.Current, addresses, language);
+                return DigestContent.Compose(digest, mail.Name, summaries, referenceData.Current, links, language);
         }
         if (source.Case is not { } @case)
             return null;
@@ -160,7 +160,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
         var definition = current.Definitions.Find(@case.DefinitionVersion);
         var stepClass = Projection.ClassOf(step, @case.Class, definition);
         var @class = mail.Class > stepClass ? mail.Class : stepClass;
-        return new(@case, definition, current, @class, mail.Person, mail.Name, mail.QueuedAt.Day, addresses, language);
+        return new(@case, definition, current, @class, mail.Person, mail.Name, mail.QueuedAt.Day, links, language);
     }
 
     private MailContent? WriteMorning(
@@ -169,11 +169,11 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
         Language language
     )
     {
-        var items = new MorningItems(mail.Day, summaries, referenceData.Current, addresses, language);
+        var items = new MorningItems(mail.Day, summaries, referenceData.Current, links, language);
         var content = new MorningContent(mail, items, [.. mail.Units.Select(new OverdueUnitItems(items).Build)]);
         if (mail.Brief is null)
             return content.Build();
-        var brief = BriefContent.Compose(mail.Brief, content.Sections(), addresses, language);
+        var brief = BriefContent.Compose(mail.Brief, content.Sections(), links, language);
         return content.MainReminder is { } urgent
             ? brief with
             {
@@ -183,7 +183,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
     }
 
     /// <summary>A task that was finished while the email waited is left out, from the subject too.</summary>
-    private static MorningMail Without(MorningMail mail, Predicate<MorningTask> isDone) =>
+    private static MorningMail WithoutDoneTasks(MorningMail mail, Predicate<MorningTask> isDone) =>
         mail with
         {
             Tasks = mail.Tasks.RemoveAll(isDone),
@@ -199,7 +199,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
         var model = (PasswordMail)StandaloneModelOf(mail)!;
         var password = OneTimePasswords.New();
         return await accounts.TrySetOneTimeHashAsync(mail.Person, model.Stamp, OneTimePasswords.Hash(password))
-            ? PasswordContent.Compose(model, mail.Name, password, addresses)
+            ? PasswordContent.Compose(model, mail.Name, password, links)
             : null;
     }
 }

@@ -32,27 +32,27 @@ public sealed class MessageSender(
             return;
         while (
             !cancel.IsCancellationRequested
-            && await outbox.ClaimAsync(1, messages: true, CancellationToken.None) is [var message]
+            && await outbox.ClaimAsync(1, shortMessages: true, CancellationToken.None) is [var message]
         )
         {
-            var mayGoOn = true;
+            var mayContinue = true;
             if (
                 !await quarantine.TryAsync(
                     WorkKind.Messages,
                     $"{message.Id}",
-                    async () => mayGoOn = await SendAsync(message),
+                    async () => mayContinue = await SendAsync(message),
                     CancellationToken.None
                 )
             )
                 await outbox.RetryAsync(
                     message.Id,
                     GatewayClient.IdOf(message),
-                    OutboxRetry.SetAside,
-                    Now + OutboxRetry.WhileSetAside,
-                    counts: false,
+                    OutboxRetry.SetAsideAnswer,
+                    Now + OutboxRetry.PauseWhileSetAside,
+                    countsAsTry: false,
                     CancellationToken.None
                 );
-            if (!mayGoOn)
+            if (!mayContinue)
                 return;
         }
     }
@@ -64,7 +64,7 @@ public sealed class MessageSender(
         // the person may have corrected or removed the number since
         if ((await choices.GetAsync(message.Person)).Phone is not { } phone)
         {
-            await outbox.OutdatedAsync(message.Id);
+            await outbox.MarkOutdatedAsync(message.Id);
             return true;
         }
 
@@ -74,16 +74,16 @@ public sealed class MessageSender(
         {
             log.LogWarning("The gateway is not accepting messages ({Answer}). They remain queued.", answer.Words);
             await settings.SetAsync(PausedUntilSetting, $"{(Now + pause).Milliseconds}");
-            await outbox.RetryAsync(message.Id, id, answer.Words, Now + pause, counts: false);
+            await outbox.RetryAsync(message.Id, id, answer.Words, Now + pause, countsAsTry: false);
         }
         else if (answer.Verdict == MailVerdict.Accepted)
-            await outbox.AcceptedAsync(message.Id, id, answer.Words);
+            await outbox.MarkAcceptedAsync(message.Id, id, answer.Words);
         else if (answer.Verdict == MailVerdict.Permanent)
-            await outbox.BouncedAsync(message.Id, answer.Words);
-        else if (OutboxRetry.After(message.Attempts) is { } wait)
+            await outbox.MarkBouncedAsync(message.Id, answer.Words);
+        else if (OutboxRetry.PauseAfter(message.Attempts) is { } wait)
             await outbox.RetryAsync(message.Id, id, answer.Words, Now + wait);
         else
-            await outbox.GivenUpAsync(message.Id, answer.Words);
+            await outbox.GiveUpAsync(message.Id, answer.Words);
         return answer.Verdict != MailVerdict.Temporary;
     }
 

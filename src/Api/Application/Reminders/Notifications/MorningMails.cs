@@ -20,14 +20,14 @@ public sealed class MorningMails(
     MorningStore store,
     MorningWriter writer,
     MailChoiceStore choices,
-    OverdueQueries late,
+    OverdueQueries overdue,
     Briefs briefs,
     ReferenceDataCache referenceData,
     ScheduleStore schedules
 )
 {
     // existing databases store the schedule under this name
-    internal const string Schedule = "morning-digests";
+    internal const string ScheduleName = "morning-digests";
 
     // a margin for an organisation's own days off; the exact day is checked for each line
     private const int MarginDays = 14;
@@ -41,7 +41,7 @@ public sealed class MorningMails(
     private static readonly string[] KeySuffixes = ["", "/2", "/3"];
 
     /// <summary>Returns when the next round is due, or null before the first round.</summary>
-    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
+    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(ScheduleName, cancel);
 
     /// <summary>Whether today's morning emails have yet to be written.</summary>
     internal async Task<bool> IsMorningAheadAsync(DateOnly today, CancellationToken cancel) =>
@@ -63,14 +63,14 @@ public sealed class MorningMails(
         }.First(at => at > now);
         if (due is not { } dueAt)
         {
-            await schedules.AddAsync(Schedule, next, cancel);
+            await schedules.AddAsync(ScheduleName, next, cancel);
             return 0;
         }
         var written =
             dueAt >= Instant.StartOf(now.Day) + Midday
                 ? await WriteAfternoonAsync(now, cancel)
                 : await WriteMorningAsync(now, dueAt, cancel);
-        await schedules.MoveAsync(Schedule, dueAt, next, cancel);
+        await schedules.MoveAsync(ScheduleName, dueAt, next, cancel);
         return written;
     }
 
@@ -85,7 +85,7 @@ public sealed class MorningMails(
         await store.ForgetAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
         var unmailed = await store.UnmailedAsync(cancel);
-        var withMovedWork = await store.WithMovedWorkAsync(cancel);
+        var withMovedWork = await store.PeopleWithMovedWorkAsync(cancel);
         var waiting = await store.WaitingAsync(cancel);
         var unsent = await store.UnsentAsync(cancel);
         var leaders = Leader.List(current.Directory, today).ToDictionary(leader => leader.Person);
@@ -108,7 +108,7 @@ public sealed class MorningMails(
             .Keys.Where(person => readers.ContainsKey(person) && !optedOut.Contains(person))
             .Where(person => RhythmOf(person) == MailRhythm.Daily)
             .ToHashSet();
-        var warnings = new LimitWarnings(await late.StatutoryAheadAsync(today), dailyReaders, current, today);
+        var warnings = new LimitWarnings(await overdue.StatutoryAheadAsync(today), dailyReaders, current, today);
         MorningRecipient[] toNotify =
         [
             .. people
@@ -134,22 +134,22 @@ public sealed class MorningMails(
                 return null;
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(IsWorkingDay);
             // leaders who switched off news of other people's tasks still get news of their own
-            var concerned = optedOut.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
+            var effectiveLeader = optedOut.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
             var rhythm = RhythmOf(person);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailRhythm.Urgent;
-            var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
-            ReportedDeadline[] told = [.. OnlySent(mailed[person], unsent[person])];
-            var reader = new MorningRecipient(concerned, rhythm, today)
+            var briefUnit = getsBrief ? CommitteeOf(effectiveLeader, current, today) : null;
+            ReportedDeadline[] reported = [.. OnlySent(mailed[person], unsent[person])];
+            var reader = new MorningRecipient(effectiveLeader, rhythm, today)
             {
-                Lines = Digest.Lines(board.For(concerned), told, today, dueSoonDays),
+                Lines = Digest.BuildLines(board.For(effectiveLeader), reported, today, dueSoonDays),
                 Waiting = [.. waiting[person]],
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
                 BeginsWeek = due <= Instant.StartOf(firstWorkingDay) + Morning,
                 BriefUnit = briefUnit,
-                NextBriefDay = briefUnit is null ? null : Weeks.NextStart(today, IsWorkingDay),
+                NextBriefDay = briefUnit is null ? null : Weeks.FirstWorkingDayFromNextWeek(today, IsWorkingDay),
             };
-            return reader with { Warnings = warnings.For(reader, told) };
+            return reader with { Warnings = warnings.For(reader, reported) };
         }
     }
 
@@ -161,7 +161,7 @@ public sealed class MorningMails(
         CancellationToken cancel
     )
     {
-        var lateWork = await late.ReadAsync(current.Directory.Root, now.Day);
+        var lateWork = await overdue.ReadAsync(current.Directory.Root, now.Day);
         var briefUnits = toNotify
             .Where(reader => reader.IsBriefDue)
             .Select(reader => reader.BriefUnit!.Value)
@@ -184,7 +184,7 @@ public sealed class MorningMails(
             return null;
         var viewer = Viewer.Create("", leader.Person, "", leader.Name, current.Directory, today);
         var committee = Leadership.CommitteeOf(viewer, current.Directory);
-        return committee is { } led && current.InUse.AnyWithin(led, today) ? led : null;
+        return committee is { } led && current.InUse.IsAnyInUseWithin(led, today) ? led : null;
     }
 
     private static string KeySuffixAt(Instant now)
@@ -205,7 +205,7 @@ public sealed class MorningMails(
         )
             return 0;
         var readers = await store.ReadersAsync(cancel);
-        var emailedToday = await store.WrittenAsync(
+        var emailedToday = await store.PeopleWithEmailAsync(
             unmailed.Select(person => person.Key),
             person => [.. KeySuffixes.Select(suffix => KeyOf(person, today) + suffix)],
             cancel
@@ -242,7 +242,7 @@ public sealed class MorningMails(
         string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
 
     internal static int DueSoonDays(ReferenceData current, DateOnly today) =>
-        current.Rules.GetValue(LimitRisk.FewDaysRule, today, current.Province).Duration.Duration.Amount;
+        current.Rules.GetValue(LimitRisk.DueSoonRule, today, current.Province).Duration.Duration.Amount;
 
     internal static DateOnly LookAheadDate(ReferenceData current, DateOnly today, int dueSoonDays) =>
         current.Calendars.Province.AddWorkingDays(today, dueSoonDays).AddDays(MarginDays);

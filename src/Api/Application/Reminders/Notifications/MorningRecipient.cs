@@ -50,19 +50,19 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     private bool MustBeWarned => Warnings.Any(warning => warning.CausesMail);
 
     /// <summary>An email has reported their own overdue work, and it is still not done.</summary>
-    private bool IsBehind => Lines.Any(line => !line.Item.Secret && IsOwn(line) && IsLate(line) && !IsNewlyLate(line));
+    private bool IsBehind => Lines.Any(line => !line.Item.Secret && IsAssignedToRecipient(line) && IsLate(line) && !IsNewlyLate(line));
 
     /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
-    public bool WantsMail(IEnumerable<OwnWork> own, bool restricted)
+    public bool WantsMail(IEnumerable<OwnWork> ownTasks, bool restricted)
     {
-        OwnWork[] tasks = [.. own.Where(work => work.Restricted == restricted)];
+        OwnWork[] tasks = [.. ownTasks.Where(work => work.Restricted == restricted)];
         CaseNews[] waiting = [.. News.Where(news => news.IsRestricted == restricted)];
         DigestLine[] lines = restricted ? [] : [.. Lines.Where(line => !line.Item.Secret)];
         if (Unsent.Any(mail => mail.Class.IsNeedToKnow() == restricted))
             return true;
         if (Rhythm == MailRhythm.Urgent)
             return tasks.Any(work => work.Due == Today || (work.IsNews && work.Due < Today))
-                || lines.Any(line => IsOwn(line) && IsNewlyLate(line))
+                || lines.Any(line => IsAssignedToRecipient(line) && IsNewlyLate(line))
                 || waiting.Any(news => news.IsUrgent);
         if (Rhythm == MailRhythm.Weekly && !BeginsWeek)
             return false;
@@ -74,10 +74,10 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     }
 
     /// <summary>What is different since the last email, the most pressing first.</summary>
-    public IEnumerable<MorningCause> Causes(IEnumerable<OwnWork> own)
+    public IEnumerable<MorningCause> Causes(IEnumerable<OwnWork> ownTasks)
     {
-        OwnWork[] tasks = [.. own.Where(work => !work.Restricted)];
-        DigestLine[] late = [.. Lines.Where(line => !line.Item.Secret && IsLate(line)).OrderByDescending(IsOwn)];
+        OwnWork[] tasks = [.. ownTasks.Where(work => !work.Restricted)];
+        DigestLine[] late = [.. Lines.Where(line => !line.Item.Secret && IsLate(line)).OrderByDescending(IsAssignedToRecipient)];
         CaseNews[] ordinary = [.. News.Where(news => !news.IsRestricted).OrderByDescending(news => news.IsImportant)];
         foreach (var news in ordinary.Where(news => news.IsUrgent))
             yield return news.Cause;
@@ -106,7 +106,7 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     /// <summary>An email lists everything that is late, so all of it is repeated together a week later.</summary>
     public IEnumerable<ReportedDeadline> MailedLines() =>
         from line in Lines
-        where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
+        where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsAssignedToRecipient(line))
         select new ReportedDeadline(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);
 
     public IEnumerable<ReportedDeadline> MailedWarnings() =>
@@ -122,7 +122,7 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
             return false;
         if (BriefUnit is null || line.Item.IsParked)
             return true;
-        return IsOwn(line) && IsNewlyLate(line) && (line.Item.Statutory || !IsBehind);
+        return IsAssignedToRecipient(line) && IsNewlyLate(line) && (line.Item.Statutory || !IsBehind);
     }
 
     /// <summary>
@@ -139,7 +139,7 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
         return !news.IsImportant && (IsBehind || reminder.Due < Today || !tasks.Any(news.IsAbout));
     }
 
-    private bool IsOwn(DigestLine line) => line.Item.Handlers.Contains(Person);
+    private bool IsAssignedToRecipient(DigestLine line) => line.Item.Handlers.Contains(Person);
 
     private static bool IsLate(DigestLine line) =>
         line.Consequence is Consequence.StatutoryLate or Consequence.InternalLate;

@@ -44,7 +44,7 @@ public sealed class MorningWriter(
     )
     {
         var written = 0;
-        var writing = new Batches<MorningRecipient>(
+        var batches = new Batches<MorningRecipient>(
             WorkKind.MorningEmails,
             reader => $"{reader.Person}",
             batch => WriteOrDropAsync(batch[0])
@@ -52,7 +52,7 @@ public sealed class MorningWriter(
         {
             Parallelism = MaxParallelism,
         };
-        await quarantine.RunAsync(writing, readers, cancel);
+        await quarantine.RunAsync(batches, readers, cancel);
         return written;
 
         async Task WriteOrDropAsync(MorningRecipient reader)
@@ -81,15 +81,15 @@ public sealed class MorningWriter(
         {
             changes.Lines.AddRange(reader.MailedLines().Concat(reader.MailedWarnings()));
             if (Compose(reader, ownTasks, brief, round) is { } model)
-                Add(key, brief is null ? MailKinds.Morning : MailKinds.Brief, model);
+                AddMail(key, brief is null ? MailKinds.Morning : MailKinds.Brief, model);
         }
         if (reader.WantsMail(ownTasks, restricted: true) && CountRestricted(reader, ownTasks) is { } counts)
-            Add($"{key}/restricted", MailKinds.Restricted, counts);
+            AddMail($"{key}/restricted", MailKinds.Restricted, counts);
 
         RecordUnsentReasons(reader, changes);
         return await store.WriteAsync(changes, round.Now, cancel) && changes.Mails.Count > 0;
 
-        void Add(string mailKey, string kind, MailModel model)
+        void AddMail(string mailKey, string kind, MailModel model)
         {
             var restricted = model is RestrictedMail;
             var tasks = ownTasks.FindAll(work => work.Restricted == restricted);
@@ -100,7 +100,7 @@ public sealed class MorningWriter(
             if (!gateway.Value.IsConfigured || tasks.Count == 0)
                 return;
             var due = restricted ? null : tasks.Min(task => task.Due);
-            changes.Messages.AddRange(ShortMessages.Queuing(mailKey, reader.Person, mail.Class, tasks.Count, due));
+            changes.Messages.AddRange(ShortMessages.BuildQueueCalls(mailKey, reader.Person, mail.Class, tasks.Count, due));
         }
     }
 
@@ -176,7 +176,7 @@ public sealed class MorningWriter(
         var posts = news.Context.ReferenceData.Directory.PostsOf(person, now.Day);
         AccessGrant[] accessList = [.. news.Case.Circle?.Values ?? []];
         var isInvolved = accessList.Any(row => row.Person == person && row.As == AccessGrant.Involved);
-        return !isInvolved && accessList.Any(row => row.KnowsAt(now) && (row.Person == person || IsOwnPost(row)));
+        return !isInvolved && accessList.Any(row => row.GrantsAccessAt(now) && (row.Person == person || IsOwnPost(row)));
 
         bool IsOwnPost(AccessGrant row) =>
             row.Person is null && posts.Any(post => post.Role == row.Role && post.Organisation == row.Organisation);
@@ -208,7 +208,7 @@ public sealed class MorningWriter(
     )
     {
         var tree = round.ReferenceData.Directory;
-        var plan = Morning.Plan(reader.Leader, ownTasks, reader.Lines, reminded: false, tree, reader.Today);
+        var plan = Morning.Plan(reader.Leader, ownTasks, reader.Lines, hasReminder: false, tree, reader.Today);
         CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
         ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
@@ -226,13 +226,13 @@ public sealed class MorningWriter(
             };
 
         var leads = reader.Leader.Leads;
-        var highest = leads.Where(unit => !tree.AncestorsAt(unit, reader.Today).Any(leads.Contains));
+        var topmostUnits = leads.Where(unit => !tree.AncestorsAt(unit, reader.Today).Any(leads.Contains));
         OverdueGroup[] late =
             plan.Units.IsEmpty || round.Late is null
                 ? []
-                : [.. highest.SelectMany(unit => round.Late.ByResponsibleUnit(new(unit)))];
-        var lines = plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length + warnings.Length;
-        if (lines == 0 && lost is null)
+                : [.. topmostUnits.SelectMany(unit => round.Late.ByResponsibleUnit(new(unit)))];
+        var lineCount = plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length + warnings.Length;
+        if (lineCount == 0 && lost is null)
             return null;
         return new(
             reader.Today,

@@ -24,29 +24,29 @@ public sealed class MovedWorkMails(
 ) : IScheduledWork
 {
     /// <summary>The tasks of one hand-over move one after the other. After this pause, one email can name them all.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SettleDelay = TimeSpan.FromSeconds(30);
 
     public async Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default) =>
-        (await moves.LastMovesAsync(cancel)).Select(last => (Instant?)(last.At + Pause)).Where(at => at > after).Min();
+        (await moves.LastMovesAsync(cancel)).Select(last => (Instant?)(last.At + SettleDelay)).Where(at => at > after).Min();
 
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
-        var settled = (await moves.LastMovesAsync(cancel)).FindAll(last => last.At + Pause <= now);
+        var settled = (await moves.LastMovesAsync(cancel)).FindAll(last => last.At + SettleDelay <= now);
         if (settled.Count == 0 || await mornings.IsMorningAheadAsync(now.Day, cancel))
             return;
         var current = await referenceData.RefreshAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
-        var telling = new Batches<(PersonId Person, Instant At)>(
+        var batches = new Batches<(PersonId Person, Instant At)>(
             WorkKind.MorningEmails,
             last => $"moves of {last.Person}",
-            batch => TellOrPostponeAsync(batch[0].Person, batch[0].At)
+            batch => NotifyOrPostponeAsync(batch[0].Person, batch[0].At)
         );
-        await quarantine.RunAsync(telling, settled, cancel);
+        await quarantine.RunAsync(batches, settled, cancel);
 
-        async Task TellOrPostponeAsync(PersonId person, Instant lastMove)
+        async Task NotifyOrPostponeAsync(PersonId person, Instant lastMove)
         {
             if (readers.TryGetValue(person, out var name))
-                await TellAsync(new(person, name), current, now, cancel);
+                await NotifyAsync(new(person, name), current, now, cancel);
             await moves.PostponeAsync(person, lastMove, cancel);
         }
     }
@@ -73,7 +73,7 @@ public sealed class MovedWorkMails(
                 .OfType<LostTasks>(),
         ];
         var named = all.SelectMany(part => part.Named)
-            .Where(task => !ownTasks.Exists(own => own.Case == task.Case && own.Item == task.Item))
+            .Where(task => !ownTasks.Exists(current => current.Case == task.Case && current.Item == task.Item))
             .DistinctBy(task => (task.Case, task.Item))
             .ToArray();
         var count = named.Length + all.Sum(part => part.Count - part.Named.Length);
@@ -96,14 +96,14 @@ public sealed class MovedWorkMails(
             };
 
     /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
-    private async Task TellAsync(MorningBatch batch, ReferenceData current, Instant now, CancellationToken cancel)
+    private async Task NotifyAsync(MorningBatch batch, ReferenceData current, Instant now, CancellationToken cancel)
     {
         var all = await moves.ListAsync(batch.Person, now.Day, cancel);
-        var pressing = all.GroupBy(work => work.IsRestricted).Where(moved => moved.Any(CannotWait)).ToArray();
-        if (pressing.Length == 0)
+        var urgentGroups = all.GroupBy(work => work.IsRestricted).Where(moved => moved.Any(CannotWait)).ToArray();
+        if (urgentGroups.Length == 0)
             return;
         var ownTasks = await store.TasksOfAsync(batch.Person, cancel);
-        foreach (var moved in pressing)
+        foreach (var moved in urgentGroups)
         {
             var mail = MailOf(batch.Person, [.. moved], ownTasks, now.Day);
             batch.Mails.Add(mail);
@@ -112,7 +112,7 @@ public sealed class MovedWorkMails(
             {
                 var due = moved.Key ? null : mail.Tasks.Min(task => task.Due);
                 batch.Messages.AddRange(
-                    ShortMessages.Queuing(mail.Key, batch.Person, mail.Class, mail.Tasks.Count, due)
+                    ShortMessages.BuildQueueCalls(mail.Key, batch.Person, mail.Class, mail.Tasks.Count, due)
                 );
             }
         }

@@ -13,7 +13,7 @@ public sealed record NoticeView(DateOnly On, string Title, string Text, string? 
 [Singleton]
 public sealed class NoticeQueries(MorningStore store, MailWriter writer, CaseStore cases)
 {
-    public const int Days = 14;
+    public const int RecentDays = 14;
     public const int MaxNotices = 500;
 
     /// <summary>Leaves out reminders of work that is done, and restricted cases that the viewer may not open.</summary>
@@ -21,7 +21,7 @@ public sealed class NoticeQueries(MorningStore store, MailWriter writer, CaseSto
     {
         var today = viewer.Today;
         var rows = await store.IncludedAsync(
-            fromKey: MorningMails.KeyOf(viewer.Person, today.AddDays(-Days)),
+            fromKey: MorningMails.KeyOf(viewer.Person, today.AddDays(-RecentDays)),
             beforeKey: MorningMails.KeyOf(viewer.Person, today.AddDays(1)),
             MaxNotices
         );

@@ -14,7 +14,7 @@ public sealed class OutboxBatches(
     Outbox outbox,
     OutboxMessages messages,
     ReferenceDataCache referenceData,
-    MailLinks addresses,
+    MailLinks links,
     CaseClock clock,
     TimeProvider time,
     Quarantine quarantine
@@ -23,7 +23,7 @@ public sealed class OutboxBatches(
     private static readonly TimeSpan ExpiredRetryDelay = TimeSpan.FromHours(1);
 
     /// <summary>Emails wait while the portal has no address for their links.</summary>
-    internal bool CanWrite => addresses.HasAddress;
+    internal bool CanWrite => links.HasAddress;
 
     /// <summary>
     /// Writes the messages to send. It finishes even when the host is stopping, because only the sender releases
@@ -40,20 +40,20 @@ public sealed class OutboxBatches(
         foreach (var expired in mails.Where(IsExpired))
             await outbox.RetryAsync(
                 expired.Id,
-                addresses.MessageIdOf(expired),
+                links.MessageIdOf(expired),
                 "Chờ thư sáng hôm sau",
                 Instant.From(time.GetUtcNow()) + ExpiredRetryDelay,
-                counts: false
+                countsAsTry: false
             );
         foreach (var (mail, message, fault) in await WriteAsync(mails.Where(mail => !IsExpired(mail))))
         {
             if (message is not null)
                 ready.Add((mail, message));
             else if (fault is null)
-                await outbox.OutdatedAsync(mail.Id);
+                await outbox.MarkOutdatedAsync(mail.Id);
             else
             {
-                await outbox.BouncedAsync(mail.Id, fault);
+                await outbox.MarkBouncedAsync(mail.Id, fault);
                 run += new OutboxRun(0, 0, 0, Failed: 1);
             }
         }
@@ -67,14 +67,14 @@ public sealed class OutboxBatches(
     {
         var written = new List<(OutboxMail Mail, MailMessage? Message, string? Fault)>();
         OutboxMail[] all = [.. mails];
-        var writing = new Batches<OutboxMail>(WorkKind.Emails, mail => $"{mail.Id}", WriteBatchAsync)
+        var batches = new Batches<OutboxMail>(WorkKind.Emails, mail => $"{mail.Id}", WriteBatchAsync)
         {
             Size = all.Length,
         };
-        foreach (var mail in await quarantine.RunAsync(writing, all, CancellationToken.None))
+        foreach (var mail in await quarantine.RunAsync(batches, all, CancellationToken.None))
         {
-            var next = Instant.From(time.GetUtcNow()) + OutboxRetry.WhileSetAside;
-            await outbox.RetryAsync(mail.Id, addresses.MessageIdOf(mail), OutboxRetry.SetAside, next, counts: false);
+            var next = Instant.From(time.GetUtcNow()) + OutboxRetry.PauseWhileSetAside;
+            await outbox.RetryAsync(mail.Id, links.MessageIdOf(mail), OutboxRetry.SetAsideAnswer, next, countsAsTry: false);
         }
         return written;
 

@@ -18,29 +18,29 @@ public sealed class OutboxCommands(IDatabase database, MailServerStore server, T
 {
     /// <summary>Older emails are mostly about things that are over. They can be sent again one by one.</summary>
     public const int RecentDays = 7;
-    private const int MaxChosen = 500;
+    private const int MaxSelected = 500;
 
-    private static readonly Refusal WrongChoice = Refusal.ForField(
+    private static readonly Refusal InvalidSelection = Refusal.ForField(
         "ids",
         "invalid",
-        new($"Đề nghị chọn từ 1 đến {MaxChosen} thư.", $"Select between 1 and {Plural.Format(MaxChosen, "email")}.")
+        new($"Đề nghị chọn từ 1 đến {MaxSelected} thư.", $"Select between 1 and {Plural.Format(MaxSelected, "email")}.")
     );
 
     public async Task<Result<SentAgainView>> SendAgainAsync(Viewer viewer, SendAgainRequest request)
     {
         if (!viewer.Administrator)
             return Refusal.NotAllowed;
-        if (!request.All && request.Ids is not { Count: > 0 and <= MaxChosen })
-            return WrongChoice;
+        if (!request.All && request.Ids is not { Count: > 0 and <= MaxSelected })
+            return InvalidSelection;
 
         var now = Instant.From(time.GetUtcNow());
         var since = now + TimeSpan.FromDays(-RecentDays);
         Call[] counted = request.All
-            ? [MailRequeue.OrdinarySince(since, now)]
-            : [.. request.Ids!.Select(id => MailRequeue.One(id, now))];
-        Call[] uncounted = request.All ? [MailRequeue.RestrictedSince(since, now)] : [];
-        var endOfPause = MailServerStore.Saving(await server.ReadAsync() with { Paused = false });
-        var touched = await database.WriteAsync([.. counted, .. uncounted, endOfPause]);
-        return new SentAgainView(touched.Take(counted.Length).Sum());
+            ? [MailRequeue.BuildCallForOrdinary(since, now)]
+            : [.. request.Ids!.Select(id => MailRequeue.BuildCallForOne(id, now))];
+        Call[] uncounted = request.All ? [MailRequeue.BuildCallForRestricted(since, now)] : [];
+        var endOfPause = MailServerStore.BuildSaveCall(await server.ReadAsync() with { Paused = false });
+        var affectedRows = await database.WriteAsync([.. counted, .. uncounted, endOfPause]);
+        return new SentAgainView(affectedRows.Take(counted.Length).Sum());
     }
 }

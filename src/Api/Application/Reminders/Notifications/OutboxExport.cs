@@ -64,16 +64,16 @@ internal sealed class OutboxExport(Outbox outbox) : IListExport
                             mail.QueuedAt.InVietnam,
                             mail.Name,
                             mail.Address,
-                            OutboxWords.Kind(mail.Kind).In(language),
+                            OutboxWords.KindName(mail.Kind).In(language),
                             mail.CaseNumber,
-                            OutboxWords.State(mail.State).In(language),
+                            OutboxWords.StateName(mail.State).In(language),
                             mail.Attempts,
                             mail.LastAnswer,
                         ]
                     )
             )
             {
-                Filters = state is null ? [] : [OutboxWords.State(state)],
+                Filters = state is null ? [] : [OutboxWords.StateName(state)],
             }
         );
     }

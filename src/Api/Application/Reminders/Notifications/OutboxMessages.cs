@@ -16,7 +16,7 @@ public sealed class OutboxMessages(
     DigestStore digests,
     MorningStore mornings,
     MailWriter writer,
-    MailLinks addresses,
+    MailLinks links,
     IOptions<SmtpOptions> options,
     IServiceProvider services,
     ILoggerFactory loggers
@@ -35,7 +35,7 @@ public sealed class OutboxMessages(
     {
         var sources = await mailSources.SourcesAsync(mails);
         var summaries = await digests.SummariesAsync(MailWriter.CasesOf(mails));
-        var open = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
+        var openTasks = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
         await using var scope = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
         foreach (var mail in mails)
@@ -44,7 +44,7 @@ public sealed class OutboxMessages(
             string? fault = null;
             try
             {
-                (message, fault) = await WriteAsync(mail, sources[mail.Id], summaries, open, renderer);
+                (message, fault) = await WriteAsync(mail, sources[mail.Id], summaries, openTasks, renderer);
             }
 #pragma warning disable CA1031 // one mail that cannot be written must not hold up the others; the outbox page shows what is wrong with it
             catch (Exception e) when (DatabaseFaults.IsDamage(e))
@@ -61,7 +61,7 @@ public sealed class OutboxMessages(
         OutboxMail mail,
         MailSource source,
         IReadOnlyDictionary<CaseId, CaseSummary> summaries,
-        HashSet<(PersonId, CaseId, int)> open,
+        HashSet<(PersonId, CaseId, int)> openTasks,
         MailRenderer renderer
     )
     {
@@ -70,7 +70,7 @@ public sealed class OutboxMessages(
         var content =
             mail.Kind == MailKinds.Password
                 ? await writer.WritePasswordAsync(mail)
-                : writer.Write(mail, source, summaries, DefaultLanguage, open);
+                : writer.Write(mail, source, summaries, DefaultLanguage, openTasks);
         var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.MovedWork or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
             return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");
@@ -78,8 +78,8 @@ public sealed class OutboxMessages(
         var (text, html) = await renderer.BodiesAsync(content);
         var message = new MailMessage
         {
-            MessageId = addresses.MessageIdOf(mail),
-            References = mail.Case is { } thread && !mail.Class.IsNeedToKnow() ? [addresses.ThreadOf(thread)] : [],
+            MessageId = links.MessageIdOf(mail),
+            References = mail.Case is { } thread && !mail.Class.IsNeedToKnow() ? [links.ThreadOf(thread)] : [],
             Date = mail.QueuedAt,
             From = smtp.Sender,
             To = [recipient],

@@ -37,11 +37,11 @@ public sealed class OutboxSender(
 ) : IDisposable
 {
     private const int MaxWriteAttempts = 60;
-    private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
-    private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
+    private const string InDoubtAnswer = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
+    private const string WaitsForServerAnswer = "Chờ máy chủ thư nhận thư trở lại";
 
     private readonly SmtpOptions smtp = options.Value;
-    private readonly SemaphoreSlim oneRound = new(1);
+    private readonly SemaphoreSlim roundLock = new(1);
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
@@ -54,18 +54,18 @@ public sealed class OutboxSender(
             return new(0, await outbox.MarkNotConfiguredAsync(cancel), 0, 0);
         if (!batches.CanWrite)
             return OutboxRun.Nothing;
-        await oneRound.WaitAsync(cancel);
+        await roundLock.WaitAsync(cancel);
         try
         {
             return await SendRoundAsync(cancel);
         }
         finally
         {
-            oneRound.Release();
+            roundLock.Release();
         }
     }
 
-    public void Dispose() => oneRound.Dispose();
+    public void Dispose() => roundLock.Dispose();
 
     private async Task<OutboxRun> SendRoundAsync(CancellationToken cancel)
     {
@@ -94,7 +94,7 @@ public sealed class OutboxSender(
         var size = cancel.IsCancellationRequested ? 0 : round.NextBatch;
         if (size == 0)
             return [];
-        var mails = await outbox.ClaimAsync(size, messages: false, CancellationToken.None);
+        var mails = await outbox.ClaimAsync(size, shortMessages: false, CancellationToken.None);
         if (mails.Length < size)
             round.NoteEmptyQueue();
         return mails;
@@ -124,19 +124,19 @@ public sealed class OutboxSender(
     {
         await using var lease = outbox.Hold(mails);
         var (ready, run) = await batches.PrepareAsync(mails);
-        if (ready.Count == 0 || !await lease.HoldsAsync(ready[0].Mail.Id))
+        if (ready.Count == 0 || !await lease.IsStillHeldAsync(ready[0].Mail.Id))
             return run;
 
         // Each result is stored at once, while the next email is sent. So a crash leaves only one email in doubt, not the batch.
         var outcomes = new List<Task<OutboxRun>>(ready.Count);
-        var cutOff = true;
+        var wasInterrupted = true;
         try
         {
             await foreach (var result in transport.SendAsync([.. ready.Select(mail => mail.Message)], cancel))
             {
                 var mail = ready[outcomes.Count].Mail;
                 var recipient = result.Recipients[0];
-                round.Note(recipient);
+                round.RecordResult(recipient);
                 outcomes.Add(
                     recipient.ConcernsServer
                         ? RequeueAsync(mail, result.MessageId, recipient, round)
@@ -144,20 +144,20 @@ public sealed class OutboxSender(
                 );
                 if (round.Refusal is not null)
                     break;
-                if (outcomes.Count < ready.Count && !await lease.HoldsAsync(ready[outcomes.Count].Mail.Id))
+                if (outcomes.Count < ready.Count && !await lease.IsStillHeldAsync(ready[outcomes.Count].Mail.Id))
                     break;
             }
-            cutOff = false;
+            wasInterrupted = false;
         }
         finally
         {
             foreach (var outcome in await Task.WhenAll(outcomes))
                 run += outcome;
             // An email that was cut off while being sent may have arrived, so it keeps its lease. The others were not started.
-            var unsent = ready.Skip(cutOff ? outcomes.Count + 1 : outcomes.Count).Select(mail => mail.Mail).ToArray();
+            var unsent = ready.Skip(wasInterrupted ? outcomes.Count + 1 : outcomes.Count).Select(mail => mail.Mail).ToArray();
             if (unsent.Length > 0)
                 await PersistAsync(() =>
-                    outbox.ReleaseAsync(unsent, lease, round.Refusal is null ? null : WaitsForServer)
+                    outbox.ReleaseAsync(unsent, lease, round.Refusal is null ? null : WaitsForServerAnswer)
                 );
             if (round.Refusal is not null)
                 run += new OutboxRun(0, 0, Waiting: unsent.Length, 0);
@@ -177,18 +177,18 @@ public sealed class OutboxSender(
     )
     {
         var mayBeTheCause = result.Stage > MailStage.Sender;
-        var repeated =
+        var isRepeatedRefusal =
             result.Verdict == MailVerdict.Permanent
             && mail.LastAnswer?.StartsWith($"{result.Code} ", StringComparison.Ordinal) == true;
-        var counts = mayBeTheCause && repeated && round.HasAccepted;
-        if (counts && mail.Attempts >= OutboxRetry.MaxRefusalsAmongAccepted)
+        var countsAsAttempt = mayBeTheCause && isRepeatedRefusal && round.HasAccepted;
+        if (countsAsAttempt && mail.Attempts >= OutboxRetry.MaxRefusalsAmongAccepted)
         {
-            await PersistAsync(() => outbox.GivenUpAsync(mail.Id, result.Answer));
+            await PersistAsync(() => outbox.GiveUpAsync(mail.Id, result.Answer));
             return new(0, 0, 0, Failed: 1);
         }
-        var next = mayBeTheCause ? Now + OutboxRetry.AfterServerFault(repeated) : Now;
-        var answer = mail.LastAnswer == InDoubt ? InDoubt : result.Answer;
-        await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, next, counts));
+        var next = mayBeTheCause ? Now + OutboxRetry.PauseAfterServerFault(isRepeatedRefusal) : Now;
+        var answer = mail.LastAnswer == InDoubtAnswer ? InDoubtAnswer : result.Answer;
+        await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, next, countsAsAttempt));
         return new(0, 0, Waiting: 1, 0);
     }
 
@@ -197,31 +197,31 @@ public sealed class OutboxSender(
         var answer = result.Answer;
         if (result.Verdict == MailVerdict.Accepted)
         {
-            await PersistAsync(() => outbox.AcceptedAsync(mail.Id, messageId, answer));
+            await PersistAsync(() => outbox.MarkAcceptedAsync(mail.Id, messageId, answer));
             return new(Sent: 1, 0, 0, 0);
         }
         if (result.IsInDoubt)
         {
             // send it once more with the same Message-ID, but no third time: a server that never replies would fill somebody's mailbox
-            if (mail.LastAnswer == InDoubt)
+            if (mail.LastAnswer == InDoubtAnswer)
             {
-                await PersistAsync(() => outbox.GivenUpAsync(mail.Id, InDoubt));
+                await PersistAsync(() => outbox.GiveUpAsync(mail.Id, InDoubtAnswer));
                 return new(0, 0, 0, Failed: 1);
             }
             await PersistAsync(() =>
-                outbox.RetryAsync(mail.Id, messageId, InDoubt, Now + OutboxRetry.AfterDoubt, counts: true)
+                outbox.RetryAsync(mail.Id, messageId, InDoubtAnswer, Now + OutboxRetry.PauseWhenInDoubt, countsAsTry: true)
             );
             return new(0, 0, Waiting: 1, 0);
         }
-        if (result.Verdict == MailVerdict.Temporary && OutboxRetry.After(mail.Attempts) is { } pause)
+        if (result.Verdict == MailVerdict.Temporary && OutboxRetry.PauseAfter(mail.Attempts) is { } pause)
         {
-            await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, Now + pause, counts: true));
+            await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, Now + pause, countsAsTry: true));
             return new(0, 0, Waiting: 1, 0);
         }
         await PersistAsync(() =>
             result.Verdict == MailVerdict.Permanent
-                ? outbox.BouncedAsync(mail.Id, answer)
-                : outbox.GivenUpAsync(mail.Id, answer)
+                ? outbox.MarkBouncedAsync(mail.Id, answer)
+                : outbox.GiveUpAsync(mail.Id, answer)
         );
         return new(0, 0, 0, Failed: 1);
     }

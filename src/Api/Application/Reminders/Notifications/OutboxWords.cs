@@ -37,7 +37,7 @@ public static class OutboxWords
 
     public static bool HasFailed(string state) => state is "bounced" or "given-up";
 
-    public static Text State(string state) =>
+    public static Text StateName(string state) =>
         state switch
         {
             "queued" => new("Chờ gửi", "Waiting"),
@@ -61,7 +61,7 @@ public static class OutboxWords
             _ => "soon",
         };
 
-    public static Text Kind(string kind) =>
+    public static Text KindName(string kind) =>
         kind switch
         {
             "reminder" => new("Nhắc việc", "Reminder"),

@@ -10,13 +10,13 @@ internal sealed class OverdueUnitItems(MorningItems morning)
     public MailItem Build(MorningUnit unit)
     {
         var tasks = Say($"{unit.Late} việc", Plural.Format(unit.Late, "task"));
-        var list = new OverdueFilter(unit.Unit)
+        var filter = new OverdueFilter(unit.Unit)
         {
             Itself = unit.Itself,
             WhereHeld = unit.WhereHeld,
             HeldAbove = unit.HeldAbove,
         };
-        var place = list.PlaceName(morning.ReferenceData.Directory.LabelOf(unit.Unit).In(morning.Language));
+        var place = filter.PlaceName(morning.ReferenceData.Directory.LabelOf(unit.Unit).In(morning.Language));
         return new(
             Lead: $"{place.In(morning.Language)}: {tasks}",
             Text: unit is { Holders: [var mainAssignee, ..], Held: { } count }
@@ -25,7 +25,7 @@ internal sealed class OverdueUnitItems(MorningItems morning)
                     $"{Plural.Format(count, "task")} assigned to {NameAndPostOf(mainAssignee)}"
                 )
                 : "",
-            Button: new(Say("Xem", "View"), morning.Addresses.GetUrl(list.Address)),
+            Button: new(Say("Xem", "View"), morning.Addresses.GetUrl(filter.Address)),
             State: Say(
                 $"Lâu nhất {unit.Days} ngày làm việc",
                 $"Longest delay: {Plural.Format(unit.Days, "working day")}"

@@ -24,15 +24,15 @@ internal sealed class ClockStops(
         var stops = new List<Instant>
         {
             await rerouting.NextAsync(cancel) ?? clock.Now,
-            await openings.NextAsync(cancel) ?? clock.Now,
+            await openings.NextRunAsync(cancel) ?? clock.Now,
             await mornings.NextAsync(cancel) ?? clock.Now,
         };
         foreach (var job in jobs)
             if (await job.NextAsync(clock.Now, cancel) is { } stop)
                 stops.Add(stop);
-        var daily = stops.Min();
-        if (daily > to)
+        var nextJobRun = stops.Min();
+        if (nextJobRun > to)
             return await deadlines.NextAsync(to, cancel);
-        return await deadlines.NextAsync(daily, cancel) ?? daily;
+        return await deadlines.NextAsync(nextJobRun, cancel) ?? nextJobRun;
     }
 }

@@ -10,11 +10,11 @@ namespace Procedures.Api.Application.Reminders.Timers;
 [Singleton]
 public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, ILogger<DailyAnchor> log)
 {
-    internal const string Schedule = "daily-anchor";
+    internal const string ScheduleName = "daily-anchor";
     private static readonly TimeSpan Delay = TimeSpan.FromHours(1);
 
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
-    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
+    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(ScheduleName, cancel);
 
     /// <summary>Stores the anchor if it is due. It also covers any missed nights.</summary>
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
@@ -28,8 +28,8 @@ public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, IL
             log.LogInformation("Anchor of {Day:yyyy-MM-dd}: {Code}", anchor.Day, anchor.Code);
         var next = Instant.StartOf(midnight.Day.AddDays(1)) + Delay;
         if (due is { } lastDue)
-            await schedules.MoveAsync(Schedule, lastDue, next, cancel);
+            await schedules.MoveAsync(ScheduleName, lastDue, next, cancel);
         else
-            await schedules.AddAsync(Schedule, next, cancel);
+            await schedules.AddAsync(ScheduleName, next, cancel);
     }
 }

@@ -90,21 +90,21 @@ public sealed class DueWork(
     private async Task<DueRun> HandleAsync(ImmutableArray<DueDeadline> due, CancellationToken cancel)
     {
         var handled = new ConcurrentDictionary<DueDeadline, bool>();
-        var isLoneReminder = due.GroupBy(deadline => deadline.Case)
+        var byIsLoneReminder = due.GroupBy(deadline => deadline.Case)
             .Select(ofCase => ofCase.ToArray())
             .ToLookup(ofCase => ofCase is [var only] && IsReminder(only));
-        var reminding = new Batches<DueDeadline[]>(WorkKind.Deadlines, KeyOf, RemindTogetherAsync)
+        var reminderBatches = new Batches<DueDeadline[]>(WorkKind.Deadlines, KeyOf, RemindTogetherAsync)
         {
             Size = RemindersInCommit,
         };
-        await quarantine.RunAsync(reminding, isLoneReminder[true], cancel);
+        await quarantine.RunAsync(reminderBatches, byIsLoneReminder[true], cancel);
 
         // the deadlines of one case run in order; different cases run in parallel
-        var handling = new Batches<DueDeadline[]>(WorkKind.Deadlines, KeyOf, batch => HandleInOrderAsync(batch[0]))
+        var caseBatches = new Batches<DueDeadline[]>(WorkKind.Deadlines, KeyOf, batch => HandleInOrderAsync(batch[0]))
         {
             Parallelism = MaxParallelism,
         };
-        await quarantine.RunAsync(handling, isLoneReminder[false], cancel);
+        await quarantine.RunAsync(caseBatches, byIsLoneReminder[false], cancel);
 
         StorageMetrics.DeadlinesPassed(handled.Count);
         var reminders = handled.Keys.Count(IsReminder);
@@ -114,15 +114,15 @@ public sealed class DueWork(
 
         async Task RemindTogetherAsync(DueDeadline[][] cases)
         {
-            DueDeadline[] block = [.. cases.Select(ofCase => ofCase[0])];
+            DueDeadline[] batchReminders = [.. cases.Select(ofCase => ofCase[0])];
             var results = await runner.RunInOrderSkippingRefusedAsync(
-                [.. block.Select(reminder => (reminder.Case, (Command)CommandFor(reminder)))],
+                [.. batchReminders.Select(reminder => (reminder.Case, (Command)CommandFor(reminder)))],
                 cancel
             );
-            foreach (var (reminder, result) in block.Zip(results))
+            foreach (var (reminder, result) in batchReminders.Zip(results))
                 if (result is RunResult.Done)
                     handled[reminder] = true;
-            await HandleInOrderAsync(block.Where(reminder => !handled.ContainsKey(reminder)));
+            await HandleInOrderAsync(batchReminders.Where(reminder => !handled.ContainsKey(reminder)));
         }
 
         // A deadline that fails stays claimed until it may be tried again.

@@ -23,7 +23,7 @@ public sealed class NightlyCount(
     ILogger<NightlyCount> log
 )
 {
-    internal const string Schedule = "nightly-count";
+    internal const string ScheduleName = "nightly-count";
     private const string ResultSetting = "uncounted";
     private const int MaxStored = 100;
     private static readonly TimeSpan RunTime = TimeSpan.FromHours(2);
@@ -37,7 +37,7 @@ public sealed class NightlyCount(
     /// <summary>Runs the check if it is due.</summary>
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
-        var due = await schedules.NextDueAsync(Schedule, cancel);
+        var due = await schedules.NextDueAsync(ScheduleName, cancel);
         if (due > now)
             return;
         var found = await RunAsync(now, cancel);
@@ -57,9 +57,9 @@ public sealed class NightlyCount(
         var tonight = Instant.StartOf(now.Day) + RunTime;
         var next = now < tonight ? tonight : Instant.StartOf(now.Day.AddDays(1)) + RunTime;
         if (due is { } lastDue)
-            await schedules.MoveAsync(Schedule, lastDue, next, cancel);
+            await schedules.MoveAsync(ScheduleName, lastDue, next, cancel);
         else
-            await schedules.AddAsync(Schedule, next, cancel);
+            await schedules.AddAsync(ScheduleName, next, cancel);
     }
 
     internal async Task<ImmutableArray<Uncounted>> RunAsync(Instant now, CancellationToken cancel = default)
@@ -69,7 +69,7 @@ public sealed class NightlyCount(
         await histories.ForEachAsync(
             history =>
             {
-                if (Counted.FirstDayWithout(history, directory, now) is { } day)
+                if (Counted.FirstDayWithoutCell(history, directory, now) is { } day)
                     found.Add(new(history[0].Person, "", day));
             },
             cancel

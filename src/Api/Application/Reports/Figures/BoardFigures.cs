@@ -51,7 +51,7 @@ public sealed class BoardFigures(
     CaseClock clock
 )
 {
-    private const string LeastOfficials = "cell.min-official";
+    private const string MinFullMembersRule = "cell.min-official";
 
     /// <summary>The lines of the board.</summary>
     public async Task<ImmutableArray<FigureLine>> LinesAsync(
@@ -96,7 +96,7 @@ public sealed class BoardFigures(
         var on = period.Until(clock.Today).Last;
         var register = await MembersAsync(cancel) with
         {
-            LeastOfficials = current.Rules.TryAt(LeastOfficials, on, out var least, current.Province) ? least.Count : 0,
+            LeastOfficials = current.Rules.TryAt(MinFullMembersRule, on, out var least, current.Province) ? least.Count : 0,
         };
         return await WithReportedFactsAsync(register, unit, on, cancel);
     }
@@ -136,11 +136,11 @@ public sealed class BoardFigures(
         var days = period.Until(clock.Today);
         if (tree.Find(unit) is null)
             return FrozenDictionary<string, FigureNumber>.Empty;
-        var found = register.Count(unit, days, counts);
-        var path = tree.ReachAt(unit, clock.Today);
-        found[Figure.Rhythm] = (await store.MeetingsAsync(path, period, clock.Today, cancel)).Keeping;
+        var numbers = register.Count(unit, days, counts);
+        var path = tree.PathPrefixAt(unit, clock.Today);
+        numbers[Figure.Rhythm] = (await store.MeetingsAsync(path, period, clock.Today, cancel)).Keeping;
         foreach (var (figure, rows) in await cases.ListAsync(path, days, clock.Today, cancel: cancel))
-            found[figure] = FigureCaseStore.NumberOf(figure, rows);
-        return found;
+            numbers[figure] = FigureCaseStore.NumberOf(figure, rows);
+        return numbers;
     }
 }

@@ -56,7 +56,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             .ToDictionary();
         var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfYearsAgo).ToDictionary();
         var minGroupSize = referenceData
-            .Current.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today, referenceData.Current.Province)
+            .Current.Rules.GetValue(GuardedOverrides.SmallGroupRule, context.Today, referenceData.Current.Province)
             .Count;
         var halfYears = new List<DisciplineHalfYear>();
         for (var half = 1; half <= HalfYearsShown; half++)
@@ -65,33 +65,33 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             if (counted.Sum() + struckOff.GetValueOrDefault(half) == 0)
                 continue;
             // Each half-year is masked separately, so that its published figures do not change when the next one is added.
-            var figures = SmallGroups.Tell([.. counted.Select(count => (int[])[count])], minGroupSize);
-            var first = end.AddMonths(-6 * half);
+            var figures = SmallGroups.Publish([.. counted.Select(count => (int[])[count])], minGroupSize);
+            var firstDay = end.AddMonths(-6 * half);
             halfYears.Add(
                 new(
-                    first.Month == 1
-                        ? context.Say($"6 tháng đầu năm {first.Year}", $"First half of {first.Year}")
-                        : context.Say($"6 tháng cuối năm {first.Year}", $"Second half of {first.Year}"),
+                    firstDay.Month == 1
+                        ? context.Say($"6 tháng đầu năm {firstDay.Year}", $"First half of {firstDay.Year}")
+                        : context.Say($"6 tháng cuối năm {firstDay.Year}", $"Second half of {firstDay.Year}"),
                     [
                         .. Grades.Select(
-                            (grade, at) =>
-                                new DisciplineFigure(context.Say(Sanctions.NameOf(grade)), Words(figures.Rows[at][0]))
+                            (grade, index) =>
+                                new DisciplineFigure(context.Say(Sanctions.NameOf(grade)), FormatFigure(figures.Rows[index][0]))
                         ),
                     ],
-                    Words(figures.Total),
-                    Words(Masked(struckOff.GetValueOrDefault(half), minGroupSize))
+                    FormatFigure(figures.Total),
+                    FormatFigure(Masked(struckOff.GetValueOrDefault(half), minGroupSize))
                 )
             );
         }
         return halfYears;
 
-        string Words(PublishedFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(minGroupSize));
+        string FormatFigure(PublishedFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Describe(minGroupSize));
     }
 
     /// <summary>Hides a single count if it is small enough to identify a person.</summary>
     internal static PublishedFigure Masked(int count, int minGroupSize)
     {
         int[] row = [count];
-        return SmallGroups.Tell([row], minGroupSize).Total;
+        return SmallGroups.Publish([row], minGroupSize).Total;
     }
 }

@@ -23,7 +23,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
         CancellationToken cancel
     )
     {
-        var path = context.Organisations.ReachAt(unit, context.Today);
+        var path = context.Organisations.PathPrefixAt(unit, context.Today);
         var byFigure = await cases.ListAsync(path, period, context.Today, view.Figure, cancel);
         if (!byFigure.TryGetValue(view.Figure, out var all))
             return null;
@@ -53,7 +53,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
                 page.Length > size && KeyOf(page[size - 1]) is var (lastDay, lastUnit, key)
                     ? Cursor.Write(lastDay, lastUnit, key)
                     : null,
-            Items = [.. page.Take(size).Select(row => Row(row, hasOwnCounts, unit, names, context))],
+            Items = [.. page.Take(size).Select(row => ToRowView(row, hasOwnCounts, unit, names, context))],
         };
     }
 
@@ -62,7 +62,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
     private static (int Day, int Organisation, Guid Case) KeyOf(FigureCase row) =>
         (row.On?.DayNumber ?? 0, row.Organisation.Value, row.Case?.Value ?? Guid.Empty);
 
-    private static FigureRowView Row(
+    private static FigureRowView ToRowView(
         FigureCase row,
         bool hasOwnCounts,
         OrganisationId unit,
@@ -86,7 +86,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
             Said = hasOwnCounts ? context.Say(row.Counts.Words) : number,
             Address =
                 row.Case is not { } id ? $"/organisations/{row.Organisation}"
-                : hasOwnCounts ? Addresses.With($"/campaigns/{id}", ("unit", unit.ToString()))
+                : hasOwnCounts ? Addresses.WithQuery($"/campaigns/{id}", ("unit", unit.ToString()))
                 : $"/cases/{id}",
         };
     }

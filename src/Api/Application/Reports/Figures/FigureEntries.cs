@@ -32,7 +32,7 @@ public sealed class FigureEntries(
     public const int MaxSourceLength = 300;
     private const long MaxNumber = 1_000_000_000;
 
-    private static readonly Refusal Locked = new(
+    private static readonly Refusal PeriodLocked = new(
         "locked",
         "Số liệu kỳ này đã chốt, không ghi thêm được.",
         "The figures for this period are locked and cannot be changed."
@@ -54,7 +54,7 @@ public sealed class FigureEntries(
     /// <summary>Whether the viewer may enter figures for an organisation.</summary>
     public bool CanEnter(Viewer viewer, OrganisationId organisation) =>
         referenceData.Current.Directory.Find(organisation) is not null
-        && ReportingUnits.MayKeep(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
+        && ReportingUnits.MayMaintainFigures(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
 
     /// <param name="number">null: withdraws the stored number</param>
     /// <param name="source">the document or report that gives the number</param>
@@ -96,12 +96,12 @@ public sealed class FigureEntries(
                 {
                     var locked = await FigureLockStore.LockedOrganisationsAsync(period, transaction.ReadAsync);
                     if (locked.Contains(organisation))
-                        return Locked;
+                        return PeriodLocked;
                 }
                 var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
                 await transaction.CommitAsync([
-                    .. entries.Select(entry => FigureEntryStore.Adding(found.Id, entry, clock.Now, viewer.Person)),
-                    .. await AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
+                    .. entries.Select(entry => FigureEntryStore.BuildAddCall(found.Id, entry, clock.Now, viewer.Person)),
+                    .. await AuditLog.BuildAddCallsAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
                 ]);
                 return null;
             },
@@ -116,7 +116,7 @@ public sealed class FigureEntries(
             Organisation: organisation.Id,
             Other: organisation.Name,
             Reason: entry.Source,
-            Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.Written(number) : "bỏ")}"
+            Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.FormatVietnamese(number) : "bỏ")}"
         );
 
     private static Refusal? Validate(FigureEntry entry)

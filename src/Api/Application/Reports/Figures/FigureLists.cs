@@ -18,7 +18,7 @@ public sealed class FigureLists(
     ViewContexts views
 )
 {
-    public const int Size = 50;
+    public const int DefaultPageSize = 50;
 
     /// <param name="missing">list those that could be counted but are not, such as village cells without a committee or unanswered
     /// proposals</param>
@@ -31,7 +31,7 @@ public sealed class FigureLists(
         bool missing,
         string? cursor,
         Language language,
-        int size = Size,
+        int size = DefaultPageSize,
         CancellationToken cancel = default
     )
     {
@@ -57,17 +57,17 @@ public sealed class FigureLists(
         {
             Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Parent organisation")),
         };
-        if (FigureCaseStore.Has(figure))
+        if (FigureCaseStore.CountsCases(figure))
             return await cases.FindAsync(view, unit, elapsed, cursor, size, context, cancel);
         var paging = new PageRequest(cursor, size);
         if (figure == Figure.Rhythm)
         {
-            var path = context.Organisations.ReachAt(unit, context.Today);
-            var owing = (await store.MeetingsAsync(path, wholePeriod, context.Today, cancel)).Owing;
-            return Organisations(
+            var path = context.Organisations.PathPrefixAt(unit, context.Today);
+            var cellsDueToMeet = (await store.MeetingsAsync(path, wholePeriod, context.Today, cancel)).Owing;
+            return ListOrganisations(
                 view,
-                owing.Where(cell => cell.Keeps).Select(cell => cell.Cell),
-                owing.Where(cell => !cell.Keeps).Select(cell => cell.Cell),
+                cellsDueToMeet.Where(cell => cell.Keeps).Select(cell => cell.Cell),
+                cellsDueToMeet.Where(cell => !cell.Keeps).Select(cell => cell.Cell),
                 paging,
                 context
             );
@@ -75,15 +75,15 @@ public sealed class FigureLists(
         var register = await board.RegisterAsync(unit, wholePeriod, cancel);
         if (found.IsOfPeople)
         {
-            var people = await PeopleAsync(view, register, unit, elapsed, paging, context, cancel);
+            var people = await ListPeopleAsync(view, register, unit, elapsed, paging, context, cancel);
             var figureLock = await locks.FindAsync(unit, wholePeriod, cancel);
             var locked = figureLock?.Figures.GetValueOrDefault(figure).N;
             return people with { Locked = locked == people.Count ? null : (int?)locked };
         }
-        return OfOrganisations(view, register, unit, elapsed, paging, context);
+        return ListForOrganisationFigure(view, register, unit, elapsed, paging, context);
     }
 
-    private static FigureListView OfOrganisations(
+    private static FigureListView ListForOrganisationFigure(
         FigureListView view,
         RegisterFigures register,
         OrganisationId unit,
@@ -93,13 +93,13 @@ public sealed class FigureLists(
     ) =>
         view.Figure switch
         {
-            Figure.VillageHeads or Figure.VillageSecretaries => Villages(
+            Figure.VillageHeads or Figure.VillageSecretaries => ListVillages(
                 view,
                 [.. register.Villages(unit, period.Last)],
                 paging,
                 context
             ),
-            Figure.VillageCommittees => Organisations(
+            Figure.VillageCommittees => ListOrganisations(
                 view,
                 register.Organisations(view.Figure, unit, period),
                 register
@@ -108,7 +108,7 @@ public sealed class FigureLists(
                 paging,
                 context
             ),
-            Figure.VacantSeats => Vacancies(
+            Figure.VacantSeats => ListVacancies(
                 view,
                 register
                     .Vacancies(unit, period.Last)
@@ -116,11 +116,11 @@ public sealed class FigureLists(
                 paging,
                 context
             ),
-            _ => Organisations(view, register.Organisations(view.Figure, unit, period), null, paging, context),
+            _ => ListOrganisations(view, register.Organisations(view.Figure, unit, period), null, paging, context),
         };
 
     /// <summary>Sorts by day, then by person id, so that a page continues where the last one ended even if people were added.</summary>
-    private async Task<FigureListView> PeopleAsync(
+    private async Task<FigureListView> ListPeopleAsync(
         FigureListView view,
         RegisterFigures register,
         OrganisationId unit,
@@ -138,10 +138,10 @@ public sealed class FigureLists(
         var rows = all.AsEnumerable();
         if (
             Cursor.Read(cursor, 2) is [var day, var person]
-            && int.TryParse(day, CultureInfo.InvariantCulture, out var on)
-            && int.TryParse(person, CultureInfo.InvariantCulture, out var last)
+            && int.TryParse(day, CultureInfo.InvariantCulture, out var afterDay)
+            && int.TryParse(person, CultureInfo.InvariantCulture, out var afterPerson)
         )
-            rows = rows.SkipWhile(row => (row.Day.DayNumber, row.Person.Value).CompareTo((on, last)) <= 0);
+            rows = rows.SkipWhile(row => (row.Day.DayNumber, row.Person.Value).CompareTo((afterDay, afterPerson)) <= 0);
         var page = rows.Take(size + 1).ToArray();
         var names = await members.NamesAsync([.. page.Select(entry => entry.Person)], cancel: cancel);
         var hasDay = view.Figure != Figure.Members;
@@ -172,7 +172,7 @@ public sealed class FigureLists(
     }
 
     /// <param name="others">those that could be counted but are not; null if this does not apply</param>
-    private static FigureListView Organisations(
+    private static FigureListView ListOrganisations(
         FigureListView view,
         IEnumerable<OrganisationId> counted,
         IEnumerable<OrganisationId>? others,
@@ -182,35 +182,35 @@ public sealed class FigureLists(
     {
         OrganisationId[] all = [.. counted];
         OrganisationId[]? missing = others is null ? null : [.. others];
-        var (page, next) = Page(view.ShowsMissing && missing is not null ? missing : all, paging, context);
+        var (page, next) = TakePage(view.ShowsMissing && missing is not null ? missing : all, paging, context);
         return view with
         {
             Count = all.Length,
             Missing = missing?.Length,
             Next = next,
-            Items = [.. page.Select(id => Row(id, context))],
+            Items = [.. page.Select(id => ToRowView(id, context))],
         };
     }
 
-    private static FigureListView Vacancies(
+    private static FigureListView ListVacancies(
         FigureListView view,
         Dictionary<OrganisationId, (int Vacant, int Seats)> vacant,
         PageRequest paging,
         ViewContext context
     )
     {
-        var (page, next) = Page(vacant.Keys, paging, context);
+        var (page, next) = TakePage(vacant.Keys, paging, context);
         return view with
         {
             Head = view.Head with { Said = context.Say("Khuyết", "Vacant") },
             Count = vacant.Count,
             Next = next,
-            Items = [.. page.Select(id => Row(id, context) with { Said = $"{vacant[id].Vacant}/{vacant[id].Seats}" })],
+            Items = [.. page.Select(id => ToRowView(id, context) with { Said = $"{vacant[id].Vacant}/{vacant[id].Seats}" })],
         };
     }
 
     /// <summary>Pages by cell, so that the villages of one cell stay on the same page.</summary>
-    private static FigureListView Villages(
+    private static FigureListView ListVillages(
         FigureListView view,
         IReadOnlyCollection<(OrganisationId Cell, Village Village)> all,
         PageRequest paging,
@@ -219,7 +219,7 @@ public sealed class FigureLists(
     {
         var shown = all.Where(entry => entry.Village.IsCountedIn(view.Figure) != view.ShowsMissing)
             .ToLookup(entry => entry.Cell, entry => entry.Village);
-        var (page, next) = Page(shown.Select(cell => cell.Key), paging, context);
+        var (page, next) = TakePage(shown.Select(cell => cell.Key), paging, context);
         var counted = all.Count(entry => entry.Village.IsCountedIn(view.Figure));
         return view with
         {
@@ -236,7 +236,7 @@ public sealed class FigureLists(
                 .. page.SelectMany(cell =>
                     shown[cell]
                         .Select(village =>
-                            Row(cell, context) with
+                            ToRowView(cell, context) with
                             {
                                 Name = village.Name ?? context.OrganisationName(cell),
                                 Place = context.OrganisationWithParents(cell),
@@ -248,7 +248,7 @@ public sealed class FigureLists(
         };
     }
 
-    private static (IReadOnlyList<OrganisationId> Items, string? Next) Page(
+    private static (IReadOnlyList<OrganisationId> Items, string? Next) TakePage(
         IEnumerable<OrganisationId> all,
         PageRequest paging,
         ViewContext context
@@ -261,7 +261,7 @@ public sealed class FigureLists(
             context.Today
         );
 
-    private static FigureRowView Row(OrganisationId id, ViewContext context) =>
+    private static FigureRowView ToRowView(OrganisationId id, ViewContext context) =>
         new(
             null,
             context.OrganisationName(id),

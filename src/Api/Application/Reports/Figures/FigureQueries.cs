@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Reports.Figures;
 /// <summary>Selects the unit, period and grouping of the board.</summary>
 /// <param name="Unit">null: the highest unit that the viewer may see</param>
 /// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20; null or invalid: this year</param>
-/// <param name="By">how the members are split: one of <see cref="FigureSplit.Ways"/></param>
+/// <param name="By">how the members are split: one of <see cref="FigureSplit.Dimensions"/></param>
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);
 
 /// <summary>Reads an organisation's figures. It shows only what viewers could count in their own lists.</summary>
@@ -32,17 +32,17 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         if (UnitOf(viewer, query.Unit, context) is not { } unit)
             return null;
         var period = PeriodOf(query.Period, context.Today);
-        var found = await board.UnitAsync(unit, period, cancel);
-        var (below, all) = await locks.BelowAsync(unit, period, cancel);
-        var grouping = QueryValues.OneOf("by", query.By, FigureSplit.Ways) ?? FigureSplit.ByUnit;
+        var unitFigures = await board.UnitAsync(unit, period, cancel);
+        var (lockedBelow, reportingBelow) = await locks.CountLockedBelowAsync(unit, period, cancel);
+        var grouping = QueryValues.OneOf("by", query.By, FigureSplit.Dimensions) ?? FigureSplit.ByUnit;
         FigureLineView[] lines =
         [
-            .. found
+            .. unitFigures
                 .Lines(Figure.All)
                 .Where(line => IsNotInUse(line) || IsShown(line, unit, context))
-                .Select(line => IsNotInUse(line) ? NotInUseView(line, context) : View(line, unit, period, context)),
+                .Select(line => IsNotInUse(line) ? NotInUseView(line, context) : ToLineView(line, unit, period, context)),
         ];
-        if (GrowthOf(found, context) is { } growth)
+        if (GrowthOf(unitFigures, context) is { } growth)
             lines = [lines[0], growth, .. lines[1..]];
         return new(
             context.Organisation(unit),
@@ -51,32 +51,32 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             context.Say(period.Name),
             period.Until(context.Today).Last,
             context.Now.InVietnam,
-            found.Lock?.At.InVietnam,
-            below,
-            all,
+            unitFigures.Lock?.At.InVietnam,
+            lockedBelow,
+            reportingBelow,
             entries.CanEnter(viewer, unit),
-            [.. lines.Where(line => !IsOfKind(line))],
-            [.. lines.Where(IsOfKind)],
+            [.. lines.Where(line => !IsCellKindLine(line))],
+            [.. lines.Where(IsCellKindLine)],
             grouping,
-            await PartsAsync(found.Register, grouping, unit, period, context, cancel),
+            await PartsAsync(unitFigures.Register, grouping, unit, period, context, cancel),
             lines.Any(line => line is { Id: Figure.Admitted, NotInUse: true })
                 ? []
-                : Months(found, period, context.Today)
+                : MonthlyTotals(unitFigures, period, context.Today)
         );
 
         // a typed or locked number is always shown
         bool IsNotInUse(FigureLine line) =>
-            found.Lock is null && line.Source is null && context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
+            unitFigures.Lock is null && line.Source is null && context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
     }
 
     /// <summary>The unit's ancestors that the viewer may see, the highest first.</summary>
-    public IEnumerable<OrganisationReference> Above(Viewer viewer, int unit, Language language)
+    public IEnumerable<OrganisationReference> VisibleAncestors(Viewer viewer, int unit, Language language)
     {
         var context = views.Context(viewer, language);
         return context
             .Organisations.AncestorsAt(new(unit), context.Today)
             .Reverse()
-            .Where(above => viewer.Sees(context.Organisations.ReachAt(above, context.Today)))
+            .Where(above => viewer.Sees(context.Organisations.PathPrefixAt(above, context.Today)))
             .Select(context.Organisation);
     }
 
@@ -87,7 +87,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         {
             var isVisible =
                 context.Organisations.Find(new(id)) is not null
-                && viewer.Sees(context.Organisations.ReachAt(new(id), context.Today));
+                && viewer.Sees(context.Organisations.PathPrefixAt(new(id), context.Today));
             return isVisible ? new OrganisationId(id) : null;
         }
         return viewer
@@ -110,33 +110,33 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             : throw RefusedQueryException.WrongValue("period", FormPeriods.Examples);
     }
 
-    private static bool IsOfKind(FigureLineView line) => line.Id.StartsWith(Figure.Kinds, StringComparison.Ordinal);
+    private static bool IsCellKindLine(FigureLineView line) => line.Id.StartsWith(Figure.KindPrefix, StringComparison.Ordinal);
 
     /// <summary>How much the number of members has grown since the base year; null if nobody has entered a base year.</summary>
-    private static FigureLineView? GrowthOf(UnitFigures found, ViewContext context)
+    private static FigureLineView? GrowthOf(UnitFigures unitFigures, ViewContext context)
     {
         if (
-            FigureEntry.BaseOf(found.Known.Period, found.Entries) is not { } start
-            || found
-                .Known.Resolve(Figure.Members, found.Entries)
-                .Number.GrowthSince(new(start.Number), context.Language)
+            FigureEntry.FindBaseline(unitFigures.Known.Period, unitFigures.Entries) is not { } baseEntry
+            || unitFigures
+                .Known.Resolve(Figure.Members, unitFigures.Entries)
+                .Number.GrowthSince(new(baseEntry.Number), context.Language)
                 is not { } growth
         )
             return null;
-        var year = start.Period.First.Year;
+        var year = baseEntry.Period.First.Year;
         return new(
             Figure.Growth,
             context.Say($"Đảng viên so với năm {year}", $"Members compared with {year}"),
             context.Say(
-                $"cuối năm {year} có {FigureNumber.Written(start.Number!.Value)}",
-                $"{Numbers.Format(start.Number.Value).En} at the end of {year}"
+                $"cuối năm {year} có {FigureNumber.FormatVietnamese(baseEntry.Number!.Value)}",
+                $"{Numbers.Format(baseEntry.Number.Value).En} at the end of {year}"
             ),
             growth,
             null,
             null,
             null,
             null,
-            start.Source,
+            baseEntry.Source,
             null
         );
     }
@@ -189,7 +189,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             NotInUse = true,
         };
 
-    private static FigureLineView View(FigureLine line, OrganisationId unit, FigurePeriod period, ViewContext context)
+    private static FigureLineView ToLineView(FigureLine line, OrganisationId unit, FigurePeriod period, ViewContext context)
     {
         var figure = line.Figure;
         var partial = line.PartialNote is { } note ? $" ({context.Say(note)})" : "";
@@ -204,7 +204,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             line.Change is { } change ? context.Say(change) : null,
             line.Later is { } later ? context.Say(later) : null,
             line.Source ?? line.TargetSource,
-            ListOf(line, unit, period, context.Today)
+            ListAddressOf(line, unit, period, context.Today)
         )
         {
             N = line.Now.N,
@@ -213,35 +213,35 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         if (figure.Id != Figure.Disciplined || MaySeeSanctions(unit, context))
             return view;
         // The province's published figure shows no small number, and no number from which a small one could be derived.
-        var minGroupSize = context.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today).Count;
-        string InWords(FigureNumber number) =>
+        var minGroupSize = context.Rules.GetValue(GuardedOverrides.SmallGroupRule, context.Today).Count;
+        string FormatMasked(FigureNumber number) =>
             context.Say(
-                number.N is { } n ? DisciplineFigures.Masked((int)n, minGroupSize).Words(minGroupSize) : number.Words
+                number.N is { } n ? DisciplineFigures.Masked((int)n, minGroupSize).Describe(minGroupSize) : number.Words
             );
         bool CanDisclose(FigureNumber number) => number.N is null or 0 || number.N >= minGroupSize;
         return CanDisclose(line.Now) && CanDisclose(line.Before)
             ? view
             : view with
             {
-                Number = InWords(line.Now),
+                Number = FormatMasked(line.Now),
                 N = CanDisclose(line.Now) ? line.Now.N : null,
-                Before = line.Before.IsKnown ? InWords(line.Before) : null,
+                Before = line.Before.IsKnown ? FormatMasked(line.Before) : null,
                 Change = null,
             };
     }
 
     /// <summary>The page that lists what a number counts.</summary>
-    private static string? ListOf(FigureLine line, OrganisationId unit, FigurePeriod period, DateOnly today)
+    private static string? ListAddressOf(FigureLine line, OrganisationId unit, FigurePeriod period, DateOnly today)
     {
         if (line.Now.N is null || line.Source is not null || line.Figure.IsTyped)
             return null;
         return line.Figure.Id == Figure.Members && period.Last >= today
-            ? Addresses.With("/members", ("organisation", unit.ToString()))
+            ? Addresses.WithQuery("/members", ("organisation", unit.ToString()))
             : ListAddress(line.Figure.Id, unit, period);
     }
 
     public static string ListAddress(string figure, OrganisationId unit, FigurePeriod period) =>
-        Addresses.With($"/figures/list/{figure}", ("unit", unit.ToString()), ("period", FormPeriods.IdOf(period)));
+        Addresses.WithQuery($"/figures/list/{figure}", ("unit", unit.ToString()), ("period", FormPeriods.IdOf(period)));
 
     private async Task<IReadOnlyList<FigurePartView>> PartsAsync(
         RegisterFigures register,
@@ -257,7 +257,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
                 ? await entries.TargetsAsync(Figure.Admitted, period.TargetYear, cancel)
                 : ImmutableDictionary<OrganisationId, long>.Empty;
         var parts = FigureSplit.Split(grouping, register, unit, period.Until(context.Today));
-        var found = parts.Select(part =>
+        var partViews = parts.Select(part =>
         {
             var id =
                 grouping == FigureSplit.ByUnit
@@ -283,36 +283,36 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         return grouping == FigureSplit.ByUnit
             ?
             [
-                .. found.OrderBy(
+                .. partViews.OrderBy(
                     part => new OrganisationId(part.Unit!.Value),
                     TreePosition.OrderIn(context.Organisations, context.Today)
                 ),
             ]
-            : [.. found.OrderByDescending(part => part.Members).ThenBy(part => part.Id, StringComparer.Ordinal)];
+            : [.. partViews.OrderByDescending(part => part.Members).ThenBy(part => part.Id, StringComparer.Ordinal)];
     }
 
     /// <summary>Returns the running totals by month. Future months stay empty.</summary>
-    private static FigureMonthView[] Months(UnitFigures found, FigurePeriod period, DateOnly today)
+    private static FigureMonthView[] MonthlyTotals(UnitFigures unitFigures, FigurePeriod period, DateOnly today)
     {
         var months = new List<FigureMonthView>();
         var sum = 0;
-        var before = 0;
+        var sumBefore = 0;
         var monthCount = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
-        if (monthCount is < 2 or > 12 || !found.Known.Resolve(Figure.Admitted, found.Entries).Number.IsKnown)
+        if (monthCount is < 2 or > 12 || !unitFigures.Known.Resolve(Figure.Admitted, unitFigures.Entries).Number.IsKnown)
             return [];
         for (var month = 0; month < monthCount; month++)
         {
             var start = new DateOnly(period.First.Year, period.First.Month, 1).AddMonths(month);
             var end = start.AddMonths(1).AddDays(-1);
-            if (month < found.AdmittedByMonth.Length)
-                sum += found.AdmittedByMonth[month];
-            if (month < found.AdmittedByMonthBefore.Length)
-                before += found.AdmittedByMonthBefore[month];
+            if (month < unitFigures.AdmittedByMonth.Length)
+                sum += unitFigures.AdmittedByMonth[month];
+            if (month < unitFigures.AdmittedByMonthBefore.Length)
+                sumBefore += unitFigures.AdmittedByMonthBefore[month];
             months.Add(
                 new(
                     end < period.Last ? end : period.Last,
                     start <= today ? sum : null,
-                    month < found.AdmittedByMonthBefore.Length ? before : null
+                    month < unitFigures.AdmittedByMonthBefore.Length ? sumBefore : null
                 )
             );
         }

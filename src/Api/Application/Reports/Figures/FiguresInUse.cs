@@ -28,5 +28,5 @@ public static class FiguresInUse
     internal static bool IsNotInUse(this ViewContext context, string figure, long? count, OrganisationId unit) =>
         count is null or 0
         && FeedOfFigure.TryGetValue(figure, out var feed)
-        && !context.InUse.Feeds(feed, unit, context.Today);
+        && !context.InUse.IsFeedInUseWithin(feed, unit, context.Today);
 }

@@ -76,8 +76,8 @@ internal static class HomeFigures
             is not { } month
         )
             return null;
-        var met = overview.View(metrics.Meetings.Met(unit, month));
-        var paused = overview.View(metrics.Find(unit, UnitFigure.Paused));
+        var met = overview.ToView(metrics.Meetings.Met(unit, month));
+        var paused = overview.ToView(metrics.Find(unit, UnitFigure.Paused));
         var words = context.Say(
             $"chi bộ đã họp {month.Name.Vi}, {met.Percent}",
             $"cells met in {month.Name.En}, {met.Percent}"

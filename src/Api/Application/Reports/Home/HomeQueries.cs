@@ -71,7 +71,7 @@ public sealed class HomeQueries(InboxQueries inbox, UnitQueries units, Situation
         MaxScanned = 100;
 
     /// <summary>Whether the viewer gets this dashboard, as the leader of an organisation that has others below it.</summary>
-    public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
+    public static bool IsAvailableTo(Viewer viewer, OrganisationDirectory tree) =>
         Leadership.CommitteeOf(viewer, tree) is not null;
 
     /// <returns>null if the viewer leads no organisation that has others below it</returns>
@@ -92,14 +92,14 @@ public sealed class HomeQueries(InboxQueries inbox, UnitQueries units, Situation
             : FigureQueries.UnitOf(viewer, query.Unit, context);
         if (wanted is not { } unit)
             return null;
-        var readingWork = inbox.InboxAsync(
+        var inboxTask = inbox.InboxAsync(
             viewer,
             new InboxQuery(InboxQueries.Mine, Size: MaxScanned) { WithQueue = true, Sheets = query.GroupsSheets },
             language,
-            people: false
+            withAssignees: false
         );
         var situation = await situations.ReadAsync(unit, context);
-        var work = await readingWork;
+        var work = await inboxTask;
         var overview = situation.Top;
         var overviewView = await units.ViewAsync(overview, situation.Campaigns);
         var late = overview.Late.Below(unit);

@@ -22,20 +22,20 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
         var figures = Figures().Select(figure => (WeekKeys.Create(figure), figure.Number.N!.Value));
         var units = lateUnits
             .Where(group => !group.Filter.HeldAbove)
-            .Select(group => (WeekKeys.OfLateAt(group.Filter.Unit), (long)group.Items.Count));
+            .Select(group => (WeekKeys.ForOverdueAt(group.Filter.Unit), (long)group.Items.Count));
         return new(context.Today, figures.Concat(units).ToDictionary());
     }
 
     /// <param name="tasks">the most urgent of the reader's own work</param>
-    /// <param name="allTasks">how many tasks the reader has in total</param>
-    public Brief Write(PersonId reader, IReadOnlyList<BriefLine> tasks, int allTasks)
+    /// <param name="taskCount">how many tasks the reader has in total</param>
+    public Brief Write(PersonId reader, IReadOnlyList<BriefLine> tasks, int taskCount)
     {
         var news = situation.News(reader);
-        var notInNews = ProblemsBelow(reader).Where(line => news.All(told => told.Address != line.Address));
-        BriefLine[] below = [.. notInNews.Take(MaxNeeds)];
+        var notInNews = ProblemsBelow(reader).Where(line => news.All(newsLine => newsLine.Address != line.Address));
+        BriefLine[] problemsBelow = [.. notInNews.Take(MaxNeeds)];
         // The reader's own work comes first, but one place is left for a problem in a lower unit.
-        BriefLine[] own = [.. tasks.Take(below.Length > 0 ? MaxNeeds - 1 : MaxNeeds)];
-        ImmutableArray<BriefLine> needs = [.. own.Concat(below).Take(MaxNeeds)];
+        BriefLine[] ownLines = [.. tasks.Take(problemsBelow.Length > 0 ? MaxNeeds - 1 : MaxNeeds)];
+        ImmutableArray<BriefLine> needs = [.. ownLines.Concat(problemsBelow).Take(MaxNeeds)];
         ImmutableArray<BriefLine> changes =
         [
             .. Changes().OrderByDescending(line => line.IsPressing),
@@ -59,10 +59,10 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
         )
         {
             MoreWork =
-                allTasks > own.Length
+                taskCount > ownLines.Length
                     ? context.Say(
-                        $"Xem cả {allTasks} việc chờ đồng chí",
-                        $"View all your tasks ({Numbers.Format(allTasks).En})"
+                        $"Xem cả {taskCount} việc chờ đồng chí",
+                        $"View all your tasks ({Numbers.Format(taskCount).En})"
                     )
                     : null,
             News = news,
@@ -121,7 +121,7 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
         var followUp = group.Filter.Unit == overview.Unit ? null : situation.FollowUps.NoteOn(group.Filter.Unit);
         return new(
             group.PlaceName(context),
-            SituationWords.Joined(OverdueWords.CauseOf(group, overview.Late, context), followUp),
+            SituationWords.JoinNonEmpty(OverdueWords.DescribeCause(group, overview.Late, context), followUp),
             state,
             group.Filter.HeldAbove ? OpenLabel : context.Say("Đôn đốc", "Follow up"),
             group.Filter.Address,
@@ -170,7 +170,7 @@ internal sealed class BriefWriter(CommitteeStatus situation, WeekFigures? lastWe
 
     private IEnumerable<BriefLine> GoodNews() =>
         from child in overview.Below
-        let earlier = LastWeekValue(WeekKeys.OfLateAt(child.Unit))
+        let earlier = LastWeekValue(WeekKeys.ForOverdueAt(child.Unit))
         where child.Exists && earlier > 0 && child.LateFigure.Number.N == 0 && LapsedSinceLastBrief(child.Unit) == 0
         orderby earlier descending
         select new BriefLine(

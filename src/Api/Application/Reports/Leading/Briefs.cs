@@ -34,7 +34,7 @@ public sealed class Briefs(
         var situation = await situations.ReadAsync(unit, context);
         var ownTasks = await mornings.TasksOfAsync(viewer.Person);
         var brief = await WriteAsync(
-            await WriterAsync(situation),
+            await CreateWriterAsync(situation),
             viewer.Person,
             ownTasks,
             isForEmail: false,
@@ -53,7 +53,7 @@ public sealed class Briefs(
         if (committees.Count == 0)
             return writers;
         foreach (var situation in await situations.ReadAsync(committees, late))
-            writers[situation.Top.Unit] = await WriterAsync(situation);
+            writers[situation.Top.Unit] = await CreateWriterAsync(situation);
         await weeks.SaveAsync(writers.Select(writer => (writer.Key, writer.Value.Snapshot())));
         return writers;
     }
@@ -95,6 +95,6 @@ public sealed class Briefs(
         }
     }
 
-    private async Task<BriefWriter> WriterAsync(CommitteeStatus situation) =>
+    private async Task<BriefWriter> CreateWriterAsync(CommitteeStatus situation) =>
         new(situation, await weeks.BeforeAsync(situation.Top.Unit, Weeks.MondayOf(situation.Top.Context.Today)));
 }

@@ -27,7 +27,7 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
     private OverdueFilter? Rating { get; init; }
 
     public static IReadOnlyList<DueRow> List(LateListView overdue, Language language) =>
-        Fold(overdue.Items.Select(From), language);
+        GroupRatingRows(overdue.Items.Select(From), language);
 
     /// <param name="isRating">whether a procedure is the rating of a cell's members</param>
     public static IReadOnlyList<DueRow> List(
@@ -41,10 +41,10 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
             from row in deadlines
             let offer = offers.FirstOrDefault(offer => offer.Case == row.Case.Id && offer.Deadline == row.Deadline.Id)
             select From(row, isRating(row.Case.Procedure), offer);
-        return Fold(rows, language);
+        return GroupRatingRows(rows, language);
     }
 
-    private static DueRow From(DeadlineRowView row, bool isOfRating, FollowUpOffer? offer) =>
+    private static DueRow From(DeadlineRowView row, bool isRating, FollowUpOffer? offer) =>
         new(
             row.Case.Id,
             row.Case.Number,
@@ -60,7 +60,7 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
             Deadline = row.Deadline,
             FollowUps = offer?.Earlier ?? [],
             FollowUpAddress = offer?.Address,
-            Rating = isOfRating
+            Rating = isRating
                 ? new(new OrganisationId(row.Case.Organisation.Id))
                 {
                     Step = $"{row.Case.Procedure}/{row.Deadline.Name}",
@@ -72,11 +72,11 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
     /// Merges the rows of each rating into one. The merged row takes the position of the first, which is the most
     /// urgent.
     /// </summary>
-    private static DueRow[] Fold(IEnumerable<DueRow> rows, Language language) =>
+    private static DueRow[] GroupRatingRows(IEnumerable<DueRow> rows, Language language) =>
         [
             .. rows.Index()
                 .GroupBy(entry => entry.Item.Rating ?? (object)entry.Index, entry => entry.Item)
-                .Select(members => members.Count() == 1 ? members.Single() : OfRating([.. members], language)),
+                .Select(members => members.Count() == 1 ? members.Single() : MergeRatingRows([.. members], language)),
         ];
 
     private static DueRow From(LateRowView row) =>
@@ -90,10 +90,10 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
             Rating = row.Rating,
         };
 
-    private static DueRow OfRating(DueRow[] members, Language language) =>
+    private static DueRow MergeRatingRows(DueRow[] members, Language language) =>
         members[0] with
         {
-            Subject = CellRatings.NameOf(members.Length, language),
+            Subject = CellRatings.MemberCountLabel(members.Length, language),
             Holders = members.All(row => row.Holders == members[0].Holders) ? members[0].Holders : "",
             FollowUps = [.. members.SelectMany(row => row.FollowUps).Distinct()],
             // before the deadline, each member's row has its own button

@@ -27,8 +27,8 @@ public sealed record FollowUpRequest(
 /// </summary>
 [Singleton]
 public sealed class FollowUpCommands(
-    OverdueQueries late,
-    OverdueTaskStore lateItems,
+    OverdueQueries overdue,
+    OverdueTaskStore overdueStore,
     FollowUpStore followUps,
     CaseRunner runner,
     Outbox outbox,
@@ -63,7 +63,7 @@ public sealed class FollowUpCommands(
         if (Validate(request) is { } invalid)
             return invalid;
         var context = views.Context(viewer, Language.Vietnamese);
-        var work = await late.ToFollowUpAsync(request.Filter, context);
+        var work = await overdue.ReadForFollowUpAsync(request.Filter, context);
         var candidates = FollowUpQueries.Candidates(work, request.Filter, context);
         AssigneeTasks[] recipients = [];
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
@@ -75,8 +75,8 @@ public sealed class FollowUpCommands(
                 .. FollowUpQueries.TakeWithinLimit(candidates.Where(assigned => people.Contains(assigned.Person))),
             ];
             return new(
-                [.. RemarksOf(recipients, request, context)],
-                [.. recipients.SelectMany(assigned => RowsOf(assigned, request, context))]
+                [.. CommentCommandsFor(recipients, request, context)],
+                [.. recipients.SelectMany(assigned => CallsToStore(assigned, request, context))]
             );
         });
         if (recipients.Length == 0)
@@ -93,7 +93,7 @@ public sealed class FollowUpCommands(
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
         {
             wasFollowedUp = (await followUps.FollowedUpOnAsync(followUp.Day, [followUp.Person], transaction)).Count > 0;
-            return new([], wasFollowedUp ? [] : [.. RowsOf(followUp, receiverName, [], now)]);
+            return new([], wasFollowedUp ? [] : [.. CallsToStore(followUp, receiverName, [], now)]);
         });
         return wasFollowedUp ? FollowedUpToday : refusal;
     }
@@ -108,25 +108,25 @@ public sealed class FollowUpCommands(
             return Refusals.NotFound;
         var answered = followUp with { Answer = answer.NullIfBlank(), PromisedDay = TypedDay.Read(promisedDay) };
         if (answered.PromisedDay is null && !string.IsNullOrWhiteSpace(promisedDay))
-            return Refusal.ForField("day", "invalid", TypedDay.Wrong(promisedDay));
+            return Refusal.ForField("day", "invalid", TypedDay.ExplainError(promisedDay));
         if (Validate(answered, context.Today) is { } invalid)
             return invalid;
         if (answered == followUp)
             return null;
 
-        var text = FollowUpWords.Answer(answered, Language.Vietnamese);
-        var cases = (await lateItems.FollowedUpAsync(followUp, context.Today))
+        var text = FollowUpWords.DescribeAnswer(answered, Language.Vietnamese);
+        var cases = (await overdueStore.FollowedUpAsync(followUp, context.Today))
             .Where(context.IsResponsibleFor)
             .Select(item => item.Case)
             .Distinct();
         var commands = new ManyCommands(
-            [.. cases.Select(@case => Remark(@case, text, context))],
-            [FollowUpStore.Answering(answered)]
+            [.. cases.Select(@case => CommentCommand(@case, text, context))],
+            [FollowUpStore.BuildAnswerCall(answered)]
         );
         return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(commands));
     }
 
-    private static IEnumerable<(CaseId, Command)> RemarksOf(
+    private static IEnumerable<(CaseId, Command)> CommentCommandsFor(
         AssigneeTasks[] recipients,
         FollowUpRequest request,
         ViewContext context
@@ -134,16 +134,16 @@ public sealed class FollowUpCommands(
         from assigned in recipients
         from item in assigned.Items
         group assigned.Assignee.Name by item.Case into names
-        select Remark(
+        select CommentCommand(
             names.Key,
-            FollowUpWords.Remark(names.Distinct(), request.Asks!.Value, request.Message!),
+            FollowUpWords.CommentText(names.Distinct(), request.Asks!.Value, request.Message!),
             context
         );
 
-    private static (CaseId, Command) Remark(CaseSummary @case, string text, ViewContext context) =>
+    private static (CaseId, Command) CommentCommand(CaseSummary @case, string text, ViewContext context) =>
         (@case.Id, new AddComment(text) { By = Actors.FromViewer(context.Viewer, @case.Organisation, context) });
 
-    private IEnumerable<Call> RowsOf(AssigneeTasks assigned, FollowUpRequest request, ViewContext context)
+    private IEnumerable<Call> CallsToStore(AssigneeTasks assigned, FollowUpRequest request, ViewContext context)
     {
         var followUp = new FollowUp(
             assigned.Person,
@@ -152,14 +152,14 @@ public sealed class FollowUpCommands(
             request.Asks!.Value,
             request.Message!
         );
-        return RowsOf(followUp, assigned.Assignee.Name, assigned.Items, context.Now);
+        return CallsToStore(followUp, assigned.Assignee.Name, assigned.Items, context.Now);
     }
 
-    private IEnumerable<Call> RowsOf(FollowUp followUp, string name, IReadOnlyList<OverdueItem> items, Instant now)
+    private IEnumerable<Call> CallsToStore(FollowUp followUp, string name, IReadOnlyList<OverdueItem> items, Instant now)
     {
         var key = $"urging/{followUp.Person}/{followUp.Day:yyyyMMdd}";
         var count = items.Count + followUp.Figures.Count;
-        var mail = outbox.Queuing(
+        var mail = outbox.BuildQueueCall(
             key,
             MailKinds.FollowUp,
             followUp.Person,
@@ -168,9 +168,9 @@ public sealed class FollowUpCommands(
             now
         );
         var message = gateway.Value.IsConfigured
-            ? ShortMessages.Queuing(key, followUp.Person, Confidentiality.B, count)
+            ? ShortMessages.BuildQueueCalls(key, followUp.Person, Confidentiality.B, count)
             : [];
-        return [.. FollowUpStore.Adding(followUp, items), mail, .. message];
+        return [.. FollowUpStore.BuildAddCalls(followUp, items), mail, .. message];
     }
 
     private static Refusal? Validate(FollowUpRequest request)
@@ -188,7 +188,7 @@ public sealed class FollowUpCommands(
     {
         if (string.IsNullOrWhiteSpace(message))
             return Refusal.ForField("message", "required", new("Đề nghị viết lời đôn đốc.", "Enter a message."));
-        return TooLong(message, "message");
+        return ValidateLength(message, "message");
     }
 
     private static Refusal? Validate(FollowUp answered, DateOnly today)
@@ -201,10 +201,10 @@ public sealed class FollowUpCommands(
                 "required",
                 new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay.")
             );
-        return TooLong(answered.Answer, "answer");
+        return ValidateLength(answered.Answer, "answer");
     }
 
-    private static Refusal? TooLong(string? text, string field) =>
+    private static Refusal? ValidateLength(string? text, string field) =>
         text?.Length > MaxTextLength
             ? Refusal.ForField(
                 field,

@@ -33,7 +33,7 @@ public sealed class FollowUpOffers(OverdueTaskStore deadlines, FollowUpStore fol
         var context = views.Context(viewer, language);
         var running = await deadlines.ListForCasesAsync(cases.Select(id => new CaseId(Guid.Parse(id))), context.Today);
         var visible = running.Where(item => viewer.Sees(item.UnitPath));
-        OverdueItem[] items = [.. context.Actionable(visible, new(context.Organisations.Root))];
+        OverdueItem[] items = [.. context.FilterActionable(visible, new(context.Organisations.Root))];
         if (items.Length == 0)
             return [];
         var history = await followUps.ListAsync(items);
@@ -57,7 +57,7 @@ public sealed class FollowUpOffers(OverdueTaskStore deadlines, FollowUpStore fol
                 item.Assignees.All(assignee => followedUpToday.Contains(assignee.Person))
                     ? null
                     : filter.FollowUpAddress,
-                [.. FollowUpWords.Latest(history[(item.Case.Id, item.Deadline)], item, context)]
+                [.. FollowUpWords.DescribeLatest(history[(item.Case.Id, item.Deadline)], item, context)]
             );
         }
     }

@@ -21,8 +21,8 @@ public sealed record ReceivedFollowUp(FollowUp Urging, IReadOnlyList<LateRowView
 
 [Singleton]
 public sealed class FollowUpQueries(
-    OverdueQueries late,
-    OverdueTaskStore lateItems,
+    OverdueQueries overdue,
+    OverdueTaskStore overdueStore,
     FollowUpStore followUps,
     ReferenceDataCache referenceData,
     ViewContexts views
@@ -34,29 +34,29 @@ public sealed class FollowUpQueries(
     public async Task<FollowUpPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        var work = await late.ToFollowUpAsync(filter, context);
+        var work = await overdue.ReadForFollowUpAsync(filter, context);
         var all = Candidates(work, filter, context);
         var followedUpToday = await followUps.FollowedUpOnAsync(context.Today, all.Select(assigned => assigned.Person));
-        AssigneeTasks[] waiting = [.. all.Where(assigned => !followedUpToday.Contains(assigned.Person))];
-        AssigneeTasks[] fitting = [.. TakeWithinLimit(waiting)];
-        AssigneeTasks[] shown = [.. fitting, .. TakeWithinLimit(all.Except(waiting))];
+        AssigneeTasks[] notFollowedUp = [.. all.Where(assigned => !followedUpToday.Contains(assigned.Person))];
+        AssigneeTasks[] withinLimit = [.. TakeWithinLimit(notFollowedUp)];
+        AssigneeTasks[] shown = [.. withinLimit, .. TakeWithinLimit(all.Except(notFollowedUp))];
 
-        var assignees = await late.AssigneesAsync(shown, filter, work, context);
+        var assignees = await overdue.AssigneesAsync(shown, filter, work, context);
         var receivers = assignees.Zip(shown, (assignee, assigned) =>
             new FollowUpReceiver(
                 assignee,
-                [.. assigned.Items.Select(item => OverdueQueries.Row(item, work, context))],
+                [.. assigned.Items.Select(item => OverdueQueries.ToRowView(item, work, context))],
                 assigned.IsHead
             )
         );
-        return new([.. receivers], IsCut: waiting.Sum(assigned => assigned.Items.Count) > MaxTasks);
+        return new([.. receivers], IsCut: notFollowedUp.Sum(assigned => assigned.Items.Count) > MaxTasks);
     }
 
     /// <summary>The latest first. Work that was followed up twice is listed under the later follow-up.</summary>
     public async Task<IReadOnlyList<ReceivedFollowUp>> ReceivedAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var own = new List<ReceivedFollowUp>();
+        var received = new List<ReceivedFollowUp>();
         var seen = new HashSet<(CaseId, int)>();
         foreach (var followUp in await followUps.OpenAsync(viewer.Person))
         {
@@ -65,10 +65,10 @@ public sealed class FollowUpQueries(
                 var shownDays = Thresholds.Read(referenceData.Current, context.Today).FollowUpDays;
                 var isRecent = (followUp.PromisedDay ?? followUp.Day) >= context.Today.AddDays(-shownDays);
                 if (isRecent && context.IsResponsibleFor(followUp.Figures[0]))
-                    own.Add(new(followUp, [], OthersHoldSome: false));
+                    received.Add(new(followUp, [], OthersHoldSome: false));
                 continue;
             }
-            var tasks = await lateItems.FollowedUpAsync(followUp, context.Today);
+            var tasks = await overdueStore.FollowedUpAsync(followUp, context.Today);
             OverdueItem[] items =
             [
                 .. tasks.Where(item => context.IsResponsibleFor(item) && seen.Add((item.Case.Id, item.Deadline))),
@@ -76,18 +76,18 @@ public sealed class FollowUpQueries(
             var work = new OverdueTasks(items, referenceData.Current, context.Today);
             var othersHoldSome = items.Any(item => item.Assignees.Any(assignee => context.MayActOn(item, assignee)));
             if (items.Length > 0)
-                own.Add(
-                    new(followUp, [.. items.Select(item => OverdueQueries.Row(item, work, context))], othersHoldSome)
+                received.Add(
+                    new(followUp, [.. items.Select(item => OverdueQueries.ToRowView(item, work, context))], othersHoldSome)
                 );
         }
-        return own;
+        return received;
     }
 
     /// <summary>Returns the possible recipients. Leaves out anyone who has left the post, even if they still have its tasks.</summary>
     internal static AssigneeTasks[] Candidates(OverdueTasks work, OverdueFilter filter, ViewContext context)
     {
         var assignees = AssigneeTasks
-            .Group(context.Actionable(work.List(filter), filter))
+            .Group(context.FilterActionable(work.List(filter), filter))
             .Where(assigned => !HasLeft(assigned.Assignee));
         return filter.GoesToHeads ? new UnitHeads(filter.Unit, context).GroupByHead(assignees) : [.. assignees];
 

@@ -9,17 +9,17 @@ namespace Procedures.Api.Application.Reports.Leading;
 /// <summary>The texts of a follow-up: in lists, in the history of its cases, and in its email.</summary>
 public static class FollowUpWords
 {
-    public static readonly Text Suggested = new(
+    public static readonly Text SuggestedMessage = new(
         "Đề nghị đồng chí sớm giải quyết việc quá hạn, hoặc báo lại vướng mắc.",
         "Please complete your overdue tasks as soon as possible, or let me know what is holding them up."
     );
 
-    public static readonly Text SuggestedAhead = new(
+    public static readonly Text SuggestedMessageBeforeDue = new(
         "Đề nghị đồng chí giải quyết việc này đúng hạn, hoặc báo lại vướng mắc.",
         "Please complete this task on time, or let me know what is holding it up."
     );
 
-    public static readonly Text SuggestedForFigures = new(
+    public static readonly Text SuggestedMessageForFigures = new(
         "Đề nghị đồng chí kiểm tra, cho biết nguyên nhân và hướng khắc phục.",
         "Please look into this and let me know the cause and how you plan to address it."
     );
@@ -50,7 +50,7 @@ public static class FollowUpWords
         };
 
     /// <param name="followUps">the latest first</param>
-    internal static IEnumerable<string> Latest(IEnumerable<FollowUp> followUps, OverdueItem item, ViewContext context)
+    internal static IEnumerable<string> DescribeLatest(IEnumerable<FollowUp> followUps, OverdueItem item, ViewContext context)
     {
         foreach (var ofPerson in followUps.GroupBy(followUp => followUp.Person))
         {
@@ -65,7 +65,7 @@ public static class FollowUpWords
                 $"Followed up with {name} on {latest.Day:dd/MM}{pendingNote}"
             );
             if (ofPerson.FirstOrDefault(followUp => followUp.IsAnswered) is { } answered)
-                yield return Answer(answered, context.Language);
+                yield return DescribeAnswer(answered, context.Language);
         }
     }
 
@@ -79,10 +79,10 @@ public static class FollowUpWords
         return item.Assignees.FirstOrDefault(assignee => assignee.Person == person)?.Name ?? leadingPost?.Name;
     }
 
-    internal static string Remark(IEnumerable<string> names, FollowUpReply asks, string message) =>
+    internal static string CommentText(IEnumerable<string> names, FollowUpReply asks, string message) =>
         $"Đôn đốc {string.Join(", ", names)}: {message} ({ReplyKindLabel(asks).Vi})";
 
-    internal static string Answer(FollowUp followUp, Language language)
+    internal static string DescribeAnswer(FollowUp followUp, Language language)
     {
         var title = new Text("Trả lời đôn đốc:", "Reply:");
         Text? promise = followUp.PromisedDay is { } day
@@ -92,7 +92,7 @@ public static class FollowUpWords
         return string.Join(' ', parts.OfType<string>());
     }
 
-    internal static MailContent Mail(FollowUpMail mail, string name, MailLinks addresses, Language language)
+    internal static MailContent ComposeMail(FollowUpMail mail, string recipientName, MailLinks links, Language language)
     {
         var followUp = mail.Urging;
         var lead = language.Say(
@@ -107,10 +107,10 @@ public static class FollowUpWords
         {
             Language = language,
             Subject = lead,
-            Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
+            Greeting = language.Say($"Kính gửi đồng chí {recipientName},", $"Dear {recipientName},"),
             Lead = $"{lead}.",
             Paragraphs = [followUp.Message, $"{ReplyKindLabel(followUp.Asks).In(language)}."],
-            Button = new(button, addresses.GetUrl(AddressOf(followUp.Day))),
+            Button = new(button, links.GetUrl(AddressOf(followUp.Day))),
             Footer = language.Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
                 "This follow-up and your reply are recorded in each case."

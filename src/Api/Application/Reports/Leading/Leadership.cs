@@ -47,7 +47,7 @@ internal static class Leadership
         context.Organisations.Find(new(figure.Unit)) is not null && context.Leads(new(figure.Unit));
 
     /// <summary>The items with only those assignees on whom the viewer may act. Items without any are left out.</summary>
-    public static IEnumerable<OverdueItem> Actionable(
+    public static IEnumerable<OverdueItem> FilterActionable(
         this ViewContext context,
         IEnumerable<OverdueItem> items,
         OverdueFilter filter

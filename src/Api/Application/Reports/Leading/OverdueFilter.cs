@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Reports.Leading;
 public sealed record OverdueFilter(OrganisationId Unit)
 {
     /// <summary>The value of the parameter "due" in an address that selects overdue tasks.</summary>
-    public const string Due = "late";
+    public const string DueParameterValue = "late";
 
     /// <summary>Only the unit's own tasks, without those of lower units.</summary>
     public bool Itself { get; init; }
@@ -65,7 +65,7 @@ public sealed record OverdueFilter(OrganisationId Unit)
         && (Step is null || StepOf(item) == Step);
 
     /// <summary>The path of the case's unit. If every assignee is above that unit, the path of the lowest of them.</summary>
-    internal static string HeldAt(OverdueItem item)
+    internal static string ResponsibleUnitPath(OverdueItem item)
     {
         var path = item.UnitPath;
         return item.Assignees.IsEmpty ? path : path[..item.Assignees.Max(LengthUpTo)];
@@ -82,7 +82,7 @@ public sealed record OverdueFilter(OrganisationId Unit)
     {
         if (!WhereHeld && !HeldAbove)
             return !Itself || item.Case.Organisation == Unit;
-        var path = HeldAt(item);
+        var path = ResponsibleUnitPath(item);
         var isWithin = path.Contains($"/{Unit}/", StringComparison.Ordinal);
         if (HeldAbove)
             return !isWithin;
@@ -104,12 +104,12 @@ public sealed record OverdueFilter(OrganisationId Unit)
         };
 
     private static CaseId ReadCase(string id) =>
-        Guid.TryParse(id, out var known) ? new(known) : throw RefusedQueryException.WrongValue("case");
+        Guid.TryParse(id, out var guid) ? new(guid) : throw RefusedQueryException.WrongValue("case");
 
     private string AddressOf(string page) =>
-        Addresses.With(
+        Addresses.WithQuery(
             page,
-            ("due", Due),
+            ("due", DueParameterValue),
             ("organisation", $"{Unit}"),
             ("itself", Itself ? "true" : null),
             ("held", WhereHeld ? "true" : null),

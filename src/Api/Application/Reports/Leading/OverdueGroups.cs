@@ -26,15 +26,15 @@ public sealed record LateGroupView(string Place, int Count, string Address, IRea
 
 /// <summary>Sums up a long list of overdue tasks by unit and step, the largest first.</summary>
 [Singleton]
-public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, ViewContexts views)
+public sealed class OverdueGroups(OverdueQueries overdue, FollowUpStore followUps, ViewContexts views)
 {
-    private const int MaxPlainList = 10;
+    private const int MaxUngroupedRows = 10;
     private const int UnitsOnPage = 8;
     private const int MaxSteps = 4;
 
     /// <summary>A short list needs no groups, and neither does one that is narrowed to one place, person or case.</summary>
     public static bool ShouldGroup(OverdueFilter filter, int count) =>
-        count > MaxPlainList && filter is { Holder: null, Case: null, Itself: false, HeldAbove: false };
+        count > MaxUngroupedRows && filter is { Holder: null, Case: null, Itself: false, HeldAbove: false };
 
     /// <param name="filter">from <see cref="OverdueQueries.FilterFor"/></param>
     /// <param name="cursor">the number of units on earlier pages</param>
@@ -46,7 +46,7 @@ public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, 
     )
     {
         var context = views.Context(viewer, language);
-        var work = await late.ReadAsync(filter.Unit);
+        var work = await overdue.ReadAsync(filter.Unit);
         var units = work.ByResponsibleUnit(filter);
         var skipped = Math.Min(Cursor.ReadNumber(cursor) ?? 0, units.Length);
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
@@ -66,10 +66,10 @@ public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, 
             new(
                 Procedure: context.Say(work.ProcedureName(step.Items[0])),
                 Count: step.Items.Count,
-                Oldest: OverdueQueries.Row(step.Items.MinBy(OverdueTasks.SortKeyOf)!, work, context),
-                Holders: OverdueWords.AssigneesOf(step, context),
+                Oldest: OverdueQueries.ToRowView(step.Items.MinBy(OverdueTasks.SortKeyOf)!, work, context),
+                Holders: OverdueWords.DescribeAssignees(step, context),
                 Address: step.Filter.UngroupedAddress,
-                UrgeAddress: context.Actionable(step.Items, step.Filter).Any() ? step.Filter.FollowUpAddress : null
+                UrgeAddress: context.FilterActionable(step.Items, step.Filter).Any() ? step.Filter.FollowUpAddress : null
             )
             {
                 FollowUp = FollowUpOf(step, history, context),

@@ -24,10 +24,10 @@ public sealed class OverdueQueries(
 
     /// <summary>A filter for the requested unit, by default the viewer's highest. Null if they may not see it.</summary>
     public OverdueFilter? FilterFor(Viewer viewer, int? unit) =>
-        FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } seen ? new(seen) : null;
+        FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } visibleUnit ? new(visibleUnit) : null;
 
     /// <summary>The filter in the address of a page. Null if the viewer may not see its unit.</summary>
-    public OverdueFilter? FilterIn(Viewer viewer, ListFilter address) =>
+    public OverdueFilter? FilterFromAddress(Viewer viewer, ListFilter address) =>
         FilterFor(viewer, address.Number("organisation"))?.NarrowedBy(address);
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
@@ -39,7 +39,7 @@ public sealed class OverdueQueries(
         var context = views.Context(viewer, language);
         var late = await ReadAsync(filter.Unit);
         var all = late.List(filter);
-        OverdueItem[] page = [.. After(cursor, all).Take(PageSize)];
+        OverdueItem[] page = [.. SkipToCursor(cursor, all).Take(PageSize)];
         var next =
             page is [.., var last] && last != all[^1]
                 ? Cursor.Write(last.Due.DayNumber, last.Case.Number, last.Deadline)
@@ -53,24 +53,24 @@ public sealed class OverdueQueries(
         return new(context.Organisation(filter.Unit), all.Length, [.. page.Select(WithActions)], next)
         {
             Holder = filter.Holder is { } person && all.Length > 0 ? NameOf(all[0], person) : null,
-            MayAct = context.Actionable(all, filter).Any(),
+            MayAct = context.FilterActionable(all, filter).Any(),
         };
 
         LateRowView WithActions(OverdueItem item)
         {
-            var ofCase = filter with { Case = item.Case.Id, Step = OverdueFilter.StepOf(item) };
-            var subordinates = context.Actionable([item], filter).SingleOrDefault()?.Assignees ?? [];
-            return Row(item, late, context) with
+            var caseFilter = filter with { Case = item.Case.Id, Step = OverdueFilter.StepOf(item) };
+            var subordinates = context.FilterActionable([item], filter).SingleOrDefault()?.Assignees ?? [];
+            return ToRowView(item, late, context) with
             {
-                Urgings = [.. FollowUpWords.Latest(history[(item.Case.Id, item.Deadline)], item, context)],
+                Urgings = [.. FollowUpWords.DescribeLatest(history[(item.Case.Id, item.Deadline)], item, context)],
                 UrgeAddress = subordinates.Any(assignee => !followedUpToday.Contains(assignee.Person))
-                    ? ofCase.FollowUpAddress
+                    ? caseFilter.FollowUpAddress
                     : null,
                 HandOverAddress = subordinates is [var first, ..]
-                    ? (ofCase with { Holder = first.Person }).HandOverAddress
+                    ? (caseFilter with { Holder = first.Person }).HandOverAddress
                     : null,
-                Rating = CellRatings.Covers(referenceData.Current.Definitions.Find(item.Case.DefinitionVersion)!)
-                    ? new(item.Case.Organisation) { Step = ofCase.Step, Holder = filter.Holder }
+                Rating = CellRatings.IsCellRating(referenceData.Current.Definitions.Find(item.Case.DefinitionVersion)!)
+                    ? new(item.Case.Organisation) { Step = caseFilter.Step, Holder = filter.Holder }
                     : null,
             };
         }
@@ -84,17 +84,17 @@ public sealed class OverdueQueries(
     internal async Task<OverdueTasks> ReadAsync(OrganisationId unit, DateOnly today)
     {
         var current = referenceData.Current;
-        return new(await store.WithinAsync(current.Directory.ReachAt(unit, today), today), current, today);
+        return new(await store.WithinAsync(current.Directory.PathPrefixAt(unit, today), today), current, today);
     }
 
     /// <summary>
     /// Returns the tasks that can be followed up, normally the overdue ones. If the filter names one case, and nobody
     /// whom the viewer leads is late with the selected tasks, it returns the tasks that are not yet overdue.
     /// </summary>
-    internal async Task<OverdueTasks> ToFollowUpAsync(OverdueFilter filter, ViewContext context)
+    internal async Task<OverdueTasks> ReadForFollowUpAsync(OverdueFilter filter, ViewContext context)
     {
         var late = await ReadAsync(filter.Unit, context.Today);
-        if (filter.Case is not { } id || context.Actionable(late.List(filter), filter).Any())
+        if (filter.Case is not { } id || context.FilterActionable(late.List(filter), filter).Any())
             return late;
         // a task under several deadlines counts once, with the earliest
         var running = (await store.ListForCasesAsync([id], context.Today))
@@ -116,9 +116,9 @@ public sealed class OverdueQueries(
             context.Today,
             assignees.Select(assigned => assigned.Person)
         );
-        return [.. assignees.Select(View)];
+        return [.. assignees.Select(ToView)];
 
-        LateHolderView View(AssigneeTasks assigned)
+        LateHolderView ToView(AssigneeTasks assigned)
         {
             var personFilter = assigned.IsHead
                 ? new(assigned.Assignee.Organisation)
@@ -128,7 +128,7 @@ public sealed class OverdueQueries(
                 };
             var post =
                 $"{context.Role(assigned.Assignee.Role, assigned.Assignee.Organisation)}, {context.Organisation(assigned.Assignee.Organisation).Label}";
-            var isLed = assigned.IsHead || context.Actionable(assigned.Items, personFilter).Any();
+            var isLed = assigned.IsHead || context.FilterActionable(assigned.Items, personFilter).Any();
             return new(
                 assigned.Person.Value,
                 assigned.Assignee.Name,
@@ -145,7 +145,7 @@ public sealed class OverdueQueries(
         }
     }
 
-    internal static LateRowView Row(OverdueItem item, OverdueTasks late, ViewContext context) =>
+    internal static LateRowView ToRowView(OverdueItem item, OverdueTasks late, ViewContext context) =>
         new(
             Case: item.Case.Id.ToString(),
             Number: item.Case.Number,
@@ -164,7 +164,7 @@ public sealed class OverdueQueries(
             ],
         };
 
-    private static IEnumerable<OverdueItem> After(string? cursor, OverdueItem[] items) =>
+    private static IEnumerable<OverdueItem> SkipToCursor(string? cursor, OverdueItem[] items) =>
         Cursor.Read(cursor, 3) is [var day, var number, var id]
         && int.TryParse(day, out var due)
         && int.TryParse(id, out var deadline)

@@ -15,7 +15,7 @@ public sealed record LateHandOverView(
 
 /// <summary>Lets a leader reassign one person's overdue tasks.</summary>
 [Singleton]
-public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, CaseRunner runner, ViewContexts views)
+public sealed class OverdueReassignment(OverdueQueries overdue, HandOver handOver, CaseRunner runner, ViewContexts views)
 {
     private static readonly Refusal NothingToHandOver = new(
         "nothing-to-hand-over",
@@ -27,13 +27,13 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
     public async Task<LateHandOverView?> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        var work = await late.ReadAsync(filter.Unit);
+        var work = await overdue.ReadAsync(filter.Unit);
         if (AssignedTasksOf(work, filter, context) is not { } assigned)
             return null;
         var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(assigned, context)], language);
         return new(
             assigned.Assignee.Name,
-            [.. assigned.Items.Take(FollowUpQueries.MaxTasks).Select(item => OverdueQueries.Row(item, work, context))],
+            [.. assigned.Items.Take(FollowUpQueries.MaxTasks).Select(item => OverdueQueries.ToRowView(item, work, context))],
             [.. receivers.OrderBy(receiver => (receiver.AwayUntil is not null, receiver.Items, receiver.Id))],
             IsCut: assigned.Items.Count > FollowUpQueries.MaxTasks
         );
@@ -42,7 +42,7 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
     public async Task<Refusal?> ReassignAsync(Viewer viewer, OverdueFilter filter, PersonId? receiver, string? reason)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        if (AssignedTasksOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
+        if (AssignedTasksOf(await overdue.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
             return NothingToHandOver;
         if (receiver is not { } to || !Colleagues(assigned, context).Contains(to))
             return Refusal.ForField("to", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
@@ -63,7 +63,7 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
     private static AssigneeTasks? AssignedTasksOf(OverdueTasks work, OverdueFilter filter, ViewContext context) =>
         filter.Holder is null
             ? null
-            : AssigneeTasks.Group(context.Actionable(work.List(filter), filter)).SingleOrDefault();
+            : AssigneeTasks.Group(context.FilterActionable(work.List(filter), filter)).SingleOrDefault();
 
     /// <summary>
     /// Returns the people with a post in the assignee's organisation or its parent, if the viewer leads that

@@ -60,7 +60,7 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
         var top = referenceData.Directory.PathAt(unit, today);
         return LargestFirst(
             from item in Within(unit)
-            group item by UnitPaths.StepBelow(top, item.UnitPath) into below
+            group item by UnitPaths.ChildPathTowards(top, item.UnitPath) into below
             select GroupOf(new(UnitPaths.Last(below.Key)) { Itself = below.Key == top }, [.. below])
         );
     }
@@ -75,10 +75,10 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
 
         OverdueFilter PartOf(OverdueItem item)
         {
-            var path = OverdueFilter.HeldAt(item);
+            var path = OverdueFilter.ResponsibleUnitPath(item);
             if (path.Length < top.Length)
                 return filter with { HeldAbove = true };
-            var unit = UnitPaths.Last(UnitPaths.StepBelow(top, path));
+            var unit = UnitPaths.Last(UnitPaths.ChildPathTowards(top, path));
             return filter with { Unit = unit, Itself = unit == filter.Unit, WhereHeld = true };
         }
     }

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Reports.Leading;
 internal static class OverdueWords
 {
     /// <summary>Names the step with the most overdue tasks, and its main assignee.</summary>
-    public static string CauseOf(OverdueGroup group, OverdueTasks late, ViewContext context)
+    public static string DescribeCause(OverdueGroup group, OverdueTasks late, ViewContext context)
     {
         var largest = late.BySteps(group)[0].Items;
         var step = context.Say(late.StepName(largest[0]));
@@ -21,23 +21,23 @@ internal static class OverdueWords
             var count => context.Say($"{context.Number(count)} việc", $"{context.Number(count)} are"),
         };
         var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
-        return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Group(largest), group, context));
+        return SituationWords.JoinNonEmpty(stuck, DescribeMainAssignee(AssigneeTasks.Group(largest), group, context));
     }
 
     /// <summary>Names the main assignee, or counts the assignees. Empty if there are none.</summary>
-    public static string AssigneesOf(OverdueGroup group, ViewContext context)
+    public static string DescribeAssignees(OverdueGroup group, ViewContext context)
     {
         var assignees = AssigneeTasks.Group(group.Items);
         if (assignees.Length == 0)
             return "";
         var people = context.Number(assignees.Length);
-        return MainAssignee(assignees, group, context)
+        return DescribeMainAssignee(assignees, group, context)
             ?? context.Say($"do {people} người giữ", $"assigned to {people} people");
     }
 
     /// <summary>Names the person with the most tasks. Null if there is a tie.</summary>
     /// <param name="listed">the tasks in the linked list; the person's count covers all of them</param>
-    private static string? MainAssignee(AssigneeTasks[] assignees, OverdueGroup listed, ViewContext context)
+    private static string? DescribeMainAssignee(AssigneeTasks[] assignees, OverdueGroup listed, ViewContext context)
     {
         if (assignees is not [var largest, ..] || assignees.ElementAtOrDefault(1)?.Items.Count == largest.Items.Count)
             return null;

@@ -17,7 +17,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     /// A merged or dissolved unit stays in this lookup for a year, because its results still count in its parent's
     /// figures.
     /// </summary>
-    private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> Children = new(
+    private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> ChildrenByParent = new(
         (tree, day, _) =>
             tree
                 .All.Where(unit => Enumerable.Range(0, 13).Any(months => unit.Exists(day.AddMonths(-months))))
@@ -29,7 +29,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     public bool Exists => Tree.Get(Unit).Exists(Context.Today);
 
     public IEnumerable<Overview> Below =>
-        Children.Get(Tree, Context.Today, Tree.Root)[Unit].Select(child => this with { Unit = child });
+        ChildrenByParent.Get(Tree, Context.Today, Tree.Root)[Unit].Select(child => this with { Unit = child });
 
     public UnitFigure LateFigure =>
         new(
@@ -76,7 +76,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
 
     private OrganisationDirectory Tree => Context.Organisations;
 
-    public UnitFigureView View(UnitFigure figure) => UnitFigureView.From(figure, Context);
+    public UnitFigureView ToView(UnitFigure figure) => UnitFigureView.From(figure, Context);
 
     /// <summary>
     /// Returns the units directly below that need attention. Those with more reasons come first, then those with more
@@ -85,7 +85,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     public OrganisationId[] NeedingAttention() =>
         [
             .. from child in Below
-            let reasons = child.Reasons().Count()
+            let reasons = child.AttentionReasons().Count()
             where reasons > 0
             orderby reasons descending, Late.Count(new(child.Unit)) descending
             select child.Unit,
@@ -94,7 +94,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     /// <summary>The units that need attention, with the reasons.</summary>
     public IEnumerable<UnitAttentionView> Attention() =>
         from child in NeedingAttention()
-        select new UnitAttentionView(Context.Organisation(child), [.. (this with { Unit = child }).Reasons()]);
+        select new UnitAttentionView(Context.Organisation(child), [.. (this with { Unit = child }).AttentionReasons()]);
 
     public RunningCampaignView[] Campaigns(IEnumerable<CampaignListView> running) =>
         [
@@ -106,7 +106,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
 
     /// <summary>A page of a campaign, narrowed to this unit.</summary>
     public string AddressOf(CampaignListView campaign, string page, string? show) =>
-        Addresses.With($"/campaigns/{campaign.Id}{page}", ("step", campaign.Step), ("unit", $"{Unit}"), ("show", show));
+        Addresses.WithQuery($"/campaigns/{campaign.Id}{page}", ("step", campaign.Step), ("unit", $"{Unit}"), ("show", show));
 
     /// <summary>The steps at which tasks are overdue. The step with most tasks comes first.</summary>
     public IEnumerable<OverdueStepView> OverdueSteps() =>
@@ -133,10 +133,10 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
             : Context.Say("Không còn hoạt động", "No longer active");
     }
 
-    private IEnumerable<CountLink> Reasons()
+    private IEnumerable<CountLink> AttentionReasons()
     {
         if (HeldLateFigure is { Number.N: > 0 } late)
-            yield return Reason(late, "overdue task");
+            yield return ReasonLink(late, "overdue task");
         if (!Exists)
             yield break;
         foreach (
@@ -144,7 +144,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
                 .List(Unit)
                 .Where(figure => figure is { Id: UnitFigure.Paused or UnitFigure.NoSecretary, Number.N: > 0 })
         )
-            yield return Reason(
+            yield return ReasonLink(
                 figure,
                 figure.Id == UnitFigure.Paused
                     ? "cell with no meeting recorded for two months"
@@ -160,7 +160,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         }
     }
 
-    private CountLink Reason(UnitFigure figure, string singular)
+    private CountLink ReasonLink(UnitFigure figure, string singular)
     {
         var count = figure.Number.N ?? 0;
         var english = Plural.Word(count, singular, figure.Name.En.ToLowerInvariant());
@@ -190,7 +190,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
             new(campaign.Done, campaign.Scope),
             AddressOf(campaign, "/cases", "done")
         );
-        return new(Context.Say(campaign.Names), AddressOf(campaign, "", null), View(done), delays);
+        return new(Context.Say(campaign.Names), AddressOf(campaign, "", null), ToView(done), delays);
     }
 
     private CountLink Link(long count, Text words, string? address) =>

@@ -11,8 +11,8 @@ namespace Procedures.Api.Application.Reports.Leading;
 [Singleton]
 public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
 {
-    public const string InMonth = "requests-month",
-        InYear = "requests-year";
+    public const string MonthFigureId = "requests-month",
+        YearFigureId = "requests-year";
 
     /// <summary>
     /// Returns a function that gives the figures of a unit within <paramref name="top"/>. For a committee, they are the
@@ -22,10 +22,10 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
     {
         var tree = context.Organisations;
         var today = context.Today;
-        var received = await answers.ReceivedAsync(tree.ReachAt(top, today), today);
+        var received = await answers.ReceivedAsync(tree.PathPrefixAt(top, today), today);
         var cells =
             from count in received
-            where IsOfRequest(count) && OrganisationTypes.IsCell(tree.TypeAt(count.Unit, today))
+            where IsRequest(count) && OrganisationTypes.IsCell(tree.TypeAt(count.Unit, today))
             group count by count.Unit into cell
             select (Cell: cell.Key, Month: cell.Sum(count => count.InMonth), Year: cell.Sum(count => count.InYear));
         var byPath = new ByUnit<(OrganisationId Cell, int Month, int Year)>(cells, cell =>
@@ -42,7 +42,7 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
             return
             [
                 new(
-                    InMonth,
+                    MonthFigureId,
                     new("Yêu cầu báo cáo tháng này", "Requests this month"),
                     new(within.Max(cell => cell.Month)),
                     null
@@ -51,7 +51,7 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
                     Note = note,
                 },
                 new(
-                    InYear,
+                    YearFigureId,
                     new("Yêu cầu báo cáo năm nay", "Requests this year"),
                     new(within.Max(cell => cell.Year)),
                     null
@@ -63,6 +63,6 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
         };
     }
 
-    private bool IsOfRequest(ReceivedCount count) =>
+    private bool IsRequest(ReceivedCount count) =>
         views.Definitions.Find(count.Version)?.Nodes.GetValueOrDefault(count.Step)?.Campaign?.CollectsAnswers == true;
 }

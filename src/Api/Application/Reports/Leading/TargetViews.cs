@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Reports.Leading;
 /// <summary>A unit's admissions against the plan and against last year.</summary>
 internal static class TargetViews
 {
-    private const string PaceDays = "figures.pace-days";
+    private const string PaceDaysRule = "figures.pace-days";
 
     public static TargetView Build(Overview overview)
     {
@@ -20,7 +20,7 @@ internal static class TargetViews
 
         // a typed or locked number has no admission dates, so it has no chart and no forecast
         var isCounted = admitted.Address is not null;
-        var window = TargetPace.Window(today, context.Rules.GetValue(PaceDays, today).Count);
+        var window = TargetPace.Window(today, context.Rules.GetValue(PaceDaysRule, today).Count);
         var forecast =
             isCounted && metrics.Admitted(unit, window) is { Note: null, Number.N: { } recent }
                 ? pace?.Forecast(window, recent)
@@ -35,15 +35,15 @@ internal static class TargetViews
         );
 
         return new(
-            overview.View(admitted),
-            overview.View(metrics.Admitted(unit, soFar.YearBefore)),
-            overview.View(admittedLastYear),
+            overview.ToView(admitted),
+            overview.ToView(metrics.Admitted(unit, soFar.YearBefore)),
+            overview.ToView(admittedLastYear),
             context.Say(Verdict(overview)),
             today
         )
         {
             Signal = overview.IsYearStart ? overview.LastYearSignal : overview.PaceSignal,
-            YearEnded = overview.IsYearStart ? YearEnded(overview) : null,
+            YearEnded = overview.IsYearStart ? LastYearResult(overview) : null,
             Planned = pace?.Planned,
             Forecast = forecast,
             Method =
@@ -89,7 +89,7 @@ internal static class TargetViews
     }
 
     /// <summary>Null if the register knows nothing of last year.</summary>
-    private static EndedYearView? YearEnded(Overview overview)
+    private static EndedYearView? LastYearResult(Overview overview)
     {
         var result = overview.Metrics.AdmittedLastYear(overview.Unit);
         if (!result.Number.IsKnown)
@@ -104,6 +104,6 @@ internal static class TargetViews
             ),
             _ => null,
         };
-        return new(overview.View(result), verdict);
+        return new(overview.ToView(result), verdict);
     }
 }

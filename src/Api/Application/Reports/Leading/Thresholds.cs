@@ -31,24 +31,24 @@ internal sealed class Thresholds
     {
         return new()
         {
-            MetPoorPercent = Count("figures.met-poor-percent"),
-            MetWatchPercent = Count("figures.met-watch-percent"),
-            PlanPoorPercent = Count("figures.plan-poor-percent"),
-            PlanWatchPercent = Count("figures.plan-watch-percent"),
-            SmallGapPercent = Count("figures.small-gap-percent"),
-            SmallGapMost = Count("figures.small-gap-most"),
-            WatchLeast = Count("figures.watch-least"),
-            PlanGraceDays = Count("figures.plan-grace-days"),
-            YearStartDays = Count("figures.year-start-days"),
-            LateWatch = Count("figures.late-watch"),
-            LateWatchDays = Count("figures.late-watch-days"),
-            LatePoor = Count("figures.late-poor"),
-            LapseDays = Count("figures.lapse-days"),
-            LaunchDays = Count("figures.launch-days"),
-            FollowUpDays = Count("figures.urging-days"),
+            MetPoorPercent = ReadCount("figures.met-poor-percent"),
+            MetWatchPercent = ReadCount("figures.met-watch-percent"),
+            PlanPoorPercent = ReadCount("figures.plan-poor-percent"),
+            PlanWatchPercent = ReadCount("figures.plan-watch-percent"),
+            SmallGapPercent = ReadCount("figures.small-gap-percent"),
+            SmallGapMost = ReadCount("figures.small-gap-most"),
+            WatchLeast = ReadCount("figures.watch-least"),
+            PlanGraceDays = ReadCount("figures.plan-grace-days"),
+            YearStartDays = ReadCount("figures.year-start-days"),
+            LateWatch = ReadCount("figures.late-watch"),
+            LateWatchDays = ReadCount("figures.late-watch-days"),
+            LatePoor = ReadCount("figures.late-poor"),
+            LapseDays = ReadCount("figures.lapse-days"),
+            LaunchDays = ReadCount("figures.launch-days"),
+            FollowUpDays = ReadCount("figures.urging-days"),
         };
 
-        int Count(string rule) => current.Rules.GetValue(rule, today, current.Province).Count;
+        int ReadCount(string rule) => current.Rules.GetValue(rule, today, current.Province).Count;
     }
 
     public bool IsYearStart(DateOnly today) => today.DayOfYear <= YearStartDays;

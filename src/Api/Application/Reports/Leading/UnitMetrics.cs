@@ -25,9 +25,9 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
 
     private readonly ConcurrentDictionary<OrganisationId, UnitFigure[]> figures = [];
 
-    private readonly ConcurrentDictionary<OrganisationId, UnitFigure> lastYears = [];
+    private readonly ConcurrentDictionary<OrganisationId, UnitFigure> lastYearFigures = [];
 
-    private readonly ConcurrentDictionary<OrganisationId, double?[]> curves = [];
+    private readonly ConcurrentDictionary<OrganisationId, double?[]> monthlyAdmissions = [];
 
     private readonly ConcurrentDictionary<OrganisationId, DateOnly?> registerStarts = [];
 
@@ -53,7 +53,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     public IReadOnlyList<UnitFigure> List(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
 
     /// <summary>Last year's admissions against last year's target.</summary>
-    public UnitFigure AdmittedLastYear(OrganisationId unit) => lastYears.GetOrAdd(unit, AgainstTarget, LastYear);
+    public UnitFigure AdmittedLastYear(OrganisationId unit) => lastYearFigures.GetOrAdd(unit, AgainstTarget, LastYear);
 
     /// <summary>The dates of the admission ceremonies. A cell counts where it belonged on that date.</summary>
     public IEnumerable<DateOnly> Admissions(OrganisationId unit, FigurePeriod period) => AdmissionsByUnit(period)[unit];
@@ -85,7 +85,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     }
 
     /// <summary>The admissions of each of the last twelve whole months, the earliest first. Null before the register begins.</summary>
-    public IReadOnlyList<double?> AdmittedByMonth(OrganisationId unit) => curves.GetOrAdd(unit, CountByMonth);
+    public IReadOnlyList<double?> AdmittedByMonth(OrganisationId unit) => monthlyAdmissions.GetOrAdd(unit, CountByMonth);
 
     public IEnumerable<OrganisationId> WithoutSecretary(OrganisationId unit) =>
         from id in Tree.WithinAt(unit, today)
@@ -94,7 +94,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
         select id;
 
     private DateOnly? RegisterStartOf(OrganisationId unit) =>
-        registerStarts.GetOrAdd(unit, id => register.Begins(id, YearSoFar));
+        registerStarts.GetOrAdd(unit, id => register.FirstKnownDay(id, YearSoFar));
 
     private double?[] CountByMonth(OrganisationId unit)
     {

@@ -31,26 +31,26 @@ public sealed class UnitMetricsReader(
         var current = referenceData.Current;
         var tree = current.Directory;
         var today = clock.Today;
-        var path = tree.ReachAt(top, today);
+        var path = tree.PathPrefixAt(top, today);
         var within = CampaignQueries.EverWithin.Get(tree, today, top);
         var year = FigurePeriod.Year(today.Year);
         var months = MeetingMetrics.MonthsUntil(today);
-        var readingMembers = members.CurrentAsync();
-        var readingMeetings = figures.OwedAsync(path, months, today);
-        var readingThisYear = EntriesAsync(year);
-        var readingLastYear = EntriesAsync(year.YearBefore);
-        var readingRatings = RatingsAsync(within, current, today);
+        var membersTask = members.CurrentAsync();
+        var meetingsTask = figures.OwedAsync(path, months, today);
+        var thisYearTask = EntriesAsync(year);
+        var lastYearTask = EntriesAsync(year.YearBefore);
+        var ratingsTask = RatingsAsync(within, current, today);
         var reported = await figures.ProfilesAsync(within, today, default);
         var proposals = await cases.ListAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
-        return new(new(await readingMembers, tree, reported.Profiles) { Seats = reported.Seats }, today)
+        return new(new(await membersTask, tree, reported.Profiles) { Seats = reported.Seats }, today)
         {
             Thresholds = Thresholds,
-            Meetings = new(await readingMeetings, months, current, today),
-            ThisYear = await readingThisYear,
-            LastYear = await readingLastYear,
+            Meetings = new(await meetingsTask, months, current, today),
+            ThisYear = await thisYearTask,
+            LastYear = await lastYearTask,
             OpenProposals = new(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
-            Ratings = await readingRatings,
+            Ratings = await ratingsTask,
         };
     }
 

@@ -35,21 +35,21 @@ public sealed class UnitQueries(
             return null;
         var tree = context.Organisations;
         var parent = tree.ParentAt(unit, context.Today);
-        var above =
-            parent is { } parentUnit && viewer.Sees(tree.ReachAt(parentUnit, context.Today))
+        var parentOverview =
+            parent is { } parentUnit && viewer.Sees(tree.PathPrefixAt(parentUnit, context.Today))
                 ? await OverviewAsync(parentUnit, context)
                 : null;
-        var own = above is null ? await OverviewAsync(unit, context) : above with { Unit = unit };
+        var overview = parentOverview is null ? await OverviewAsync(unit, context) : parentOverview with { Unit = unit };
         return new(
             context.Organisation(unit),
-            above is null ? null : context.Organisation(above.Unit),
-            await ViewAsync(own, await campaigns.RunningAsync(unit)),
-            Compared(own, above),
-            Months(own)
+            parentOverview is null ? null : context.Organisation(parentOverview.Unit),
+            await ViewAsync(overview, await campaigns.RunningAsync(unit)),
+            CompareWithParent(overview, parentOverview),
+            Months(overview)
         )
         {
-            Bottleneck = own.Bottleneck(),
-            Ended = own.EndedNote(),
+            Bottleneck = overview.Bottleneck(),
+            Ended = overview.EndedNote(),
         };
     }
 
@@ -72,7 +72,7 @@ public sealed class UnitQueries(
                 .Select(row => new UnitRowView(
                     context.Organisation(row.Unit),
                     row.EndedNote(),
-                    [.. FiguresOf(row).Select(row.View)]
+                    [.. FiguresOf(row).Select(row.ToView)]
                 )),
         ];
 
@@ -88,26 +88,26 @@ public sealed class UnitQueries(
         var month = metrics.Meetings.Months.FirstOrDefault(period => period.Id == query.Month);
         return query.Figure switch
         {
-            UnitFigure.Paused => List(metrics.Find(unit, query.Figure), metrics.Meetings.Paused(unit)),
-            UnitFigure.NoSecretary => List(metrics.Find(unit, query.Figure), metrics.WithoutSecretary(unit)),
-            UnitFigure.Met when month is not null => List(
+            UnitFigure.Paused => ToListView(metrics.Find(unit, query.Figure), metrics.Meetings.Paused(unit)),
+            UnitFigure.NoSecretary => ToListView(metrics.Find(unit, query.Figure), metrics.WithoutSecretary(unit)),
+            UnitFigure.Met when month is not null => ToListView(
                 metrics.Meetings.Met(unit, month),
                 metrics
                     .Meetings.Owed(unit, month)
                     .Where(meeting => meeting.IsHeld != query.Missing)
                     .Select(meeting => UnitPaths.Last(meeting.CellPath))
             ),
-            UnitFigure.NotMet when month is not null => List(
+            UnitFigure.NotMet when month is not null => ToListView(
                 metrics.Meetings.NotMetFigure(unit, month),
                 metrics.Meetings.NotMet(unit, month)
             ),
-            UnitFigure.Lapsed when await LapsedAsync() is { } lapsed => List(lapsed.Figure, lapsed.Organisations),
+            UnitFigure.Lapsed when await LapsedAsync() is { } lapsed => ToListView(lapsed.Figure, lapsed.Organisations),
             _ => null,
         };
 
         async Task<LapsedDuty?> LapsedAsync() => (await duties.ReadAsync(unit)).Lapses.Find(unit, query.Duty);
 
-        FigureListView List(UnitFigure figure, IEnumerable<OrganisationId> rows)
+        FigureListView ToListView(UnitFigure figure, IEnumerable<OrganisationId> rows)
         {
             var tree = context.Organisations;
             var (page, next) = OrganisationQueries.PageAfter(
@@ -155,7 +155,7 @@ public sealed class UnitQueries(
             var isOfMeetings = query.Figure is UnitFigure.Met or UnitFigure.NotMet or UnitFigure.Paused;
             var since = isOfMeetings ? metrics.Meetings.NotMetSince(row) : null;
             var head = context.LeadersOf(row).FirstOrDefault();
-            return SituationWords.Joined(
+            return SituationWords.JoinNonEmpty(
                 head is null ? null : $"{head.Name}, {context.RoleInSentence(head.Role)}",
                 since is null
                     ? null
@@ -187,23 +187,23 @@ public sealed class UnitQueries(
             Attention = [.. overview.Attention().Take(MaxLines)],
             MoreAttention = Math.Max(0, overview.NeedingAttention().Length - MaxLines),
             UnitsBelow = overview.Below.Count(),
-            Late = overview.View(overview.LateFigure),
+            Late = overview.ToView(overview.LateFigure),
             Holders = await late.AssigneesAsync([.. assignees], filter, overview.Late, overview.Context),
         };
     }
 
-    private static ComparedFigureView[] Compared(Overview own, Overview? above)
+    private static ComparedFigureView[] CompareWithParent(Overview overview, Overview? parentOverview)
     {
-        var ofParent = above?.Figures.ToDictionary(figure => figure.Id, own.View);
-        var siblingScores = (above?.Below ?? [])
+        var parentFigures = parentOverview?.Figures.ToDictionary(figure => figure.Id, overview.ToView);
+        var siblingScores = (parentOverview?.Below ?? [])
             .Where(sibling => sibling.Exists)
             .SelectMany(sibling => sibling.Figures)
             .ToLookup(figure => figure.Id, figure => figure.Score);
         return
         [
-            .. own.Figures.Select(figure => new ComparedFigureView(
-                own.View(figure),
-                ofParent?[figure.Id],
+            .. overview.Figures.Select(figure => new ComparedFigureView(
+                overview.ToView(figure),
+                parentFigures?[figure.Id],
                 RankOf(figure)
             )),
         ];
@@ -212,7 +212,7 @@ public sealed class UnitQueries(
         string? RankOf(UnitFigure figure)
         {
             decimal[] scores = [.. siblingScores[figure.Id].OfType<decimal>()];
-            var isRanked = own.Exists && figure.Score is not null && scores.Any(score => score != figure.Score);
+            var isRanked = overview.Exists && figure.Score is not null && scores.Any(score => score != figure.Score);
             return isRanked ? $"{1 + scores.Count(score => score > figure.Score)}/{scores.Length}" : null;
         }
     }
@@ -228,8 +228,8 @@ public sealed class UnitQueries(
             let admitted = metrics.Admitted(unit, days, ceremonies.Count(days.Covers))
             select new UnitMonthView(
                 month.Start,
-                overview.View(metrics.Meetings.Met(unit, month)),
-                overview.View(admitted)
+                overview.ToView(metrics.Meetings.Met(unit, month)),
+                overview.ToView(admitted)
             ),
         ];
     }

@@ -22,7 +22,7 @@ internal sealed record UnitRatings(
     public UnitFigure BestOf(OrganisationId unit, string path)
     {
         var (best, bestName) = Grades.FirstOrDefault(("", new Text("")));
-        var rated = Rated(Counts[path]);
+        var rated = CountRated(Counts[path]);
         var number =
             rated == 0
                 ? FigureNumber.Unknown
@@ -32,15 +32,15 @@ internal sealed record UnitRatings(
             UnitFigure.BestRated,
             name,
             number,
-            Addresses.With("/ratings/list", ("year", $"{Year}"), ("grade", best), ("unit", $"{unit}"))
+            Addresses.WithQuery("/ratings/list", ("year", $"{Year}"), ("grade", best), ("unit", $"{unit}"))
         )
         {
             Direction = 0,
             Period = $"{Year}",
-            Note = RatingFigures.IsPartial(rated, Rated(Before[path]), ComparablePercent) ? FigureNumber.Partial : null,
+            Note = RatingFigures.IsPartial(rated, CountRated(Before[path]), ComparablePercent) ? FigureNumber.Partial : null,
         };
     }
 
-    private int Rated(IEnumerable<RatingCount> counts) =>
+    private int CountRated(IEnumerable<RatingCount> counts) =>
         counts.Where(count => Grades.Any(grade => grade.Id == count.Grade)).Sum(count => count.Count);
 }

@@ -9,5 +9,5 @@ public static class WeekKeys
     internal static string Create(UnitFigure figure) => $"{figure.Id}/{figure.Period}";
 
     /// <summary>The overdue tasks of a unit directly below. A unit without any is not stored.</summary>
-    public static string OfLateAt(OrganisationId unit) => $"late-at/{unit}";
+    public static string ForOverdueAt(OrganisationId unit) => $"late-at/{unit}";
 }

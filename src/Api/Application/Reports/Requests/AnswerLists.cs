@@ -28,14 +28,14 @@ internal static class AnswerLists
 
     public static IEnumerable<ListCell> CellsOf(
         Question question,
-        UnitAnswer of,
+        UnitAnswer answer,
         JsonElement row,
         ViewContext context
     ) =>
         question.Kind switch
         {
             QuestionKind.Table => question.Columns.Select(column => CellOf(AnswerSums.CellOf(row, column))),
-            QuestionKind.File => [new(null, AnswerSums.Sum(question, [of], context).Words)],
+            QuestionKind.File => [new(null, AnswerSums.Sum(question, [answer], context).Words)],
             _ => [CellOf(row)],
         };
 
@@ -58,13 +58,13 @@ internal static class AnswerLists
                     .Select(listed => new ListedAnswerView(
                         context.Organisation(listed.Of.Row.Unit),
                         listed.Of.Row.Case?.ToString(),
-                        [.. CellsOf(question, listed.Of, listed.Row, context).Select(InWords)]
+                        [.. CellsOf(question, listed.Of, listed.Row, context).Select(FormatCell)]
                     )),
             ],
             rows.Count - skipped > size ? $"{skipped + size}" : null
         );
 
-        string InWords(ListCell cell) => cell.Number is { } number ? context.Number(number) : cell.Text ?? "";
+        string FormatCell(ListCell cell) => cell.Number is { } number ? context.Number(number) : cell.Text ?? "";
     }
 
     private static ListCell CellOf(JsonElement? value) => new(AnswerSums.NumberIn(value), AnswerSums.TextIn(value));

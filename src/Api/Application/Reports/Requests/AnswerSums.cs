@@ -19,8 +19,8 @@ internal static class AnswerSums
             QuestionKind.Number => SumNumbers(parts.Sum(part => NumberIn(part.ValueOf(question.Id)) ?? 0), context),
             QuestionKind.Choice => SumChoices(question, parts, context),
             QuestionKind.Table => SumTables(question, parts, context),
-            QuestionKind.Text => Counted(CountItems(), "trả lời", "answer", context),
-            QuestionKind.File => Counted(CountItems(), "tệp", "file", context),
+            QuestionKind.Text => CountView(CountItems(), "trả lời", "answer", context),
+            QuestionKind.File => CountView(CountItems(), "tệp", "file", context),
         };
 
         int CountItems() => parts.Sum(part => part.ItemsOf(question.Id).Count());
@@ -97,11 +97,11 @@ internal static class AnswerSums
                     rows.Sum(row => NumberIn(CellOf(row, column)) ?? 0)
                 )),
         ];
-        var count = Counted(rows.Length, "dòng", "row", context).Words;
+        var count = CountView(rows.Length, "dòng", "row", context).Words;
         return new(rows.Length, string.Join("; ", Describe(sums, context).Prepend(count)), sums);
     }
 
-    private static AnswerSumView Counted(int count, string vi, string en, ViewContext context) =>
+    private static AnswerSumView CountView(int count, string vi, string en, ViewContext context) =>
         new(count, context.Say($"{context.Number(count)} {vi}", Plural.Format(count, en)), []);
 
     private static IEnumerable<string> Describe(IEnumerable<AnswerPartView> parts, ViewContext context) =>

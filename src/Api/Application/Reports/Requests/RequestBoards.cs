@@ -16,7 +16,7 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
     private const int PageSize = 50;
 
     /// <summary>The board shows this many rows of each list.</summary>
-    private const int FirstRows = 20;
+    private const int PreviewRowCount = 20;
 
     /// <summary>Returns null if there is no such request for this viewer.</summary>
     /// <param name="question">null: the board. Otherwise only the list of that question is returned, and the cursor pages it</param>
@@ -33,15 +33,15 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         if (await reader.ReadAsync(id, context, cancel) is not { } request)
             return null;
         Question[] listed = [.. request.Questions.Where(AnswerLists.IsListed)];
-        var only = QueryValues.OneOf("question", question, listed.Select(candidate => candidate.Id));
+        var selectedQuestion = QueryValues.OneOf("question", question, listed.Select(candidate => candidate.Id));
         var skipped = Cursor.ReadNumber(cursor) ?? 0;
-        UnitAnswer[] page = only is null
+        UnitAnswer[] page = selectedQuestion is null
             ? [.. request.Units.OrderBy(unit => unit.StatusOn(context.Today)).Skip(skipped).Take(PageSize)]
             : [];
-        var lists = only is null
-            ? listed.Select(asked => AnswerLists.PageOf(asked, request.Parts, 0, FirstRows, context))
+        var lists = selectedQuestion is null
+            ? listed.Select(asked => AnswerLists.PageOf(asked, request.Parts, 0, PreviewRowCount, context))
             : listed
-                .Where(asked => asked.Id == only)
+                .Where(asked => asked.Id == selectedQuestion)
                 .Select(asked => AnswerLists.PageOf(asked, request.Parts, skipped, PageSize, context));
         var counted = await figures.CountAsync(request, page, context, cancel);
         var state = request.Campaign?.Stored.State;
@@ -50,15 +50,15 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         return new(
             TotalsOf(request, counted, context),
             [.. page.Select(unit => RowOf(unit, request, counted, context) with { MayReturn = MayReturn(unit) })],
-            only is null && request.Units.Count - skipped > PageSize ? $"{skipped + PageSize}" : null,
+            selectedQuestion is null && request.Units.Count - skipped > PageSize ? $"{skipped + PageSize}" : null,
             [.. lists]
         )
         {
             IsOpen = isOpen,
             IsBeingSent = isBeingSent,
             SeesCase = request.Campaign?.SeesCase ?? true,
-            ToRemind = isOpen ? ToRemind(request, context) : [],
-            Awaited = isOpen ? Awaited(request, context) : [],
+            ToRemind = isOpen ? UnitsToRemind(request, context) : [],
+            Awaited = isOpen ? AwaitedUnits(request, context) : [],
         };
 
         bool MayReturn(UnitAnswer unit) =>
@@ -142,7 +142,7 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         }
     }
 
-    private static int[] ToRemind(ReadRequest request, ViewContext context) =>
+    private static int[] UnitsToRemind(ReadRequest request, ViewContext context) =>
         request.Campaign is { } campaign && CampaignReminders.MayRemindBelow(campaign, request.Asker, context)
             ?
             [
@@ -152,9 +152,9 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
             ]
             : [];
 
-    private static OrganisationReference[] Awaited(ReadRequest request, ViewContext context) =>
+    private static OrganisationReference[] AwaitedUnits(ReadRequest request, ViewContext context) =>
         request.Campaign?.Stored.Class.IsNeedToKnow() == false
-        && context.Viewer.Sees(context.Organisations.ReachAt(request.Asker, context.Today))
+        && context.Viewer.Sees(context.Organisations.PathPrefixAt(request.Asker, context.Today))
             ?
             [
                 .. request

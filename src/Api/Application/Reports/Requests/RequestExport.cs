@@ -34,10 +34,10 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
         )
             return null;
         Question[] listed = [.. request.Questions.Where(AnswerLists.IsListed)];
-        var only = QueryValues.OneOf("question", filter["question"], listed.Select(question => question.Id));
-        var table = Array.Find(listed, question => question.Id == only) is { } asked
-            ? ListOf(asked, request, context)
-            : UnitsOf(request, await figures.CountAsync(request, request.Parts, context, cancel), context);
+        var selectedQuestion = QueryValues.OneOf("question", filter["question"], listed.Select(question => question.Id));
+        var table = Array.Find(listed, question => question.Id == selectedQuestion) is { } asked
+            ? BuildQuestionList(asked, request, context)
+            : BuildUnitTable(request, await figures.CountAsync(request, request.Parts, context, cancel), context);
         return table with
         {
             Title = new(request.Name),
@@ -45,7 +45,7 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
         };
     }
 
-    private static ExportTable UnitsOf(
+    private static ExportTable BuildUnitTable(
         ReadRequest request,
         Dictionary<string, CountedAnswer> counted,
         ViewContext context
@@ -112,13 +112,13 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
                 ? (SheetValue)(decimal?)number
                 : (SheetValue)answer?.Words;
         foreach (var part in question.Total.Parts)
-            yield return answer?.Parts.FirstOrDefault(own => own.Id == part.Id)?.Number;
+            yield return answer?.Parts.FirstOrDefault(answerPart => answerPart.Id == part.Id)?.Number;
     }
 
     private static bool HasOwnColumn(QuestionTotalView question) =>
         question.Kind != QuestionKind.Choice || question.Total.Parts.Count == 0;
 
-    private static ExportTable ListOf(Question question, ReadRequest request, ViewContext context)
+    private static ExportTable BuildQuestionList(Question question, ReadRequest request, ViewContext context)
     {
         var columns = AnswerLists.ColumnsOf(question, context);
         var sums = AnswerSums.Sum(question, request.Parts, context).Parts;

@@ -14,11 +14,11 @@ internal sealed record CountedAnswer(
 
 /// <summary>Answers the questions of a request that name a known figure.</summary>
 [Singleton]
-public sealed class RequestFigures(KnownFigureQueries known)
+public sealed class RequestFigures(KnownFigureQueries knownFigures)
 {
     /// <summary>Lists the known figures that a request sent on this day can include without asking the units.</summary>
     public OfferedFigure[] ChoicesOn(DateOnly day) =>
-        [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(OfferedFigure.List)];
+        [.. knownFigures.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(OfferedFigure.List)];
 
     /// <summary>Returns what a request that is sent today would show, for the units directly below a committee.</summary>
     public Task<KnownFiguresView?> PreviewAsync(
@@ -29,7 +29,7 @@ public sealed class RequestFigures(KnownFigureQueries known)
     )
     {
         var period = AskedFigure.Parse(choice.Key).PeriodFor(viewer.Today, viewer.Today, viewer.Today);
-        return known.FindAsync(viewer, committee, period, [choice.Figure.Id], language);
+        return knownFigures.FindAsync(viewer, committee, period, [choice.Figure.Id], language);
     }
 
     /// <summary>Returns the answers by the ids of their questions.</summary>
@@ -42,15 +42,15 @@ public sealed class RequestFigures(KnownFigureQueries known)
     )
     {
         var answers = new Dictionary<string, CountedAnswer>();
-        var added = request.IsOfSomeUnits ? request.Units.Select(answer => answer.Row.Unit).ToHashSet() : [];
-        OrganisationId[] units = [.. added.Union(shown.Select(answer => answer.Row.Unit))];
+        var unitsToSum = request.IsOfSomeUnits ? request.Units.Select(answer => answer.Row.Unit).ToHashSet() : [];
+        OrganisationId[] units = [.. unitsToSum.Union(shown.Select(answer => answer.Row.Unit))];
         foreach (var question in request.Questions)
         {
             if (question.Figure is not { } key)
                 continue;
             var asked = AskedFigure.Parse(key);
             var period = asked.PeriodFor(request.SentOn, request.Due, context.Today);
-            var found = await known.OfAnyAsync(request.Asker, period, [asked.Id], units, context, cancel);
+            var found = await knownFigures.ReadUncheckedAsync(request.Asker, period, [asked.Id], units, context, cancel);
             answers[question.Id] = found.Figures is [var figure]
                 ? AnswerOf(figure, found.Units)
                 : new(
@@ -65,7 +65,7 @@ public sealed class RequestFigures(KnownFigureQueries known)
             new(
                 request.IsOfSomeUnits
                     ? SumOf(
-                        [.. values.Where(row => added.Contains(new(row.Unit.Id))).Select(row => row.Values[0])],
+                        [.. values.Where(row => unitsToSum.Contains(new(row.Unit.Id))).Select(row => row.Values[0])],
                         context
                     )
                     : ViewOf(figure.Total, context),

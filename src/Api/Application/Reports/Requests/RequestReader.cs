@@ -44,13 +44,13 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
     {
         var viewer = context.Viewer;
         if (await access.FindAsync(viewer, id, step: null, cancel) is not { } visible)
-            return await WithoutAnswersAsync(id, context, cancel);
+            return await ReadWithoutCampaignAsync(id, context, cancel);
         if (!visible.Definition.CollectsAnswers)
             return null;
         var stored = visible.Stored;
         var given = stored.Launch.Given;
         var rows = await answers.ListAsync([id], cancel);
-        var own = rows.FindAll(row => viewer.Sees(row.UnitPath));
+        var visibleRows = rows.FindAll(row => viewer.Sees(row.UnitPath));
         return new(
             id,
             stored.Name,
@@ -58,12 +58,12 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
             stored.LaunchedAt.Day,
             AskedValues.DueOf(given),
             AskedValues.QuestionsOf(given),
-            await WithUnitsBelowAsync(own, viewer, cancel)
+            await WithUnitsBelowAsync(visibleRows, viewer, cancel)
         )
         {
             Campaign = visible,
             FirstAsker = new(given[AskedValues.FirstAsker].GetInt32()),
-            IsOfSomeUnits = AskedValues.AreChosen(given) || !SeesWhole(stored.Organisation, context),
+            IsOfSomeUnits = AskedValues.HasChosenUnits(given) || !SeesWhole(stored.Organisation, context),
         };
     }
 
@@ -91,7 +91,7 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
     }
 
     /// <summary>A request for known figures alone has no campaign.</summary>
-    private async Task<ReadRequest?> WithoutAnswersAsync(CaseId id, ViewContext context, CancellationToken cancel)
+    private async Task<ReadRequest?> ReadWithoutCampaignAsync(CaseId id, ViewContext context, CancellationToken cancel)
     {
         if (
             await cases.FindAsync(context.Viewer.ForReads(), id, cancel) is not { State: var @case } found
@@ -114,5 +114,5 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
     }
 
     private static bool SeesWhole(OrganisationId asker, ViewContext context) =>
-        context.Viewer.Sees(context.Organisations.ReachAt(asker, context.Today));
+        context.Viewer.Sees(context.Organisations.PathPrefixAt(asker, context.Today));
 }

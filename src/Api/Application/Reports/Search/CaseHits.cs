@@ -29,7 +29,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         TypedTitle.Read(typed, referenceData.Current.Definitions.PublishedOrSwitchedOff);
 
     /// <summary>First the cases that belong to the period, then those that were opened in it.</summary>
-    internal IEnumerable<CaseFilter> During(Period? when, CaseFilter[] filters)
+    internal IEnumerable<CaseFilter> RestrictToPeriod(Period? when, CaseFilter[] filters)
     {
         if (when is null)
             return filters;
@@ -37,20 +37,20 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         [
             .. referenceData.Current.Definitions.PublishedOrSwitchedOff.Select(procedure => procedure.Id),
         ];
-        var ofPeriod = filters.Select(filter =>
+        var belongingToPeriod = filters.Select(filter =>
             filter with
             {
                 Search = filter.Search with { Period = (when.Id, procedures) },
             }
         );
-        var opened = filters.Select(filter =>
+        var openedInPeriod = filters.Select(filter =>
             filter with
             {
                 From = filter.From > when.Start ? filter.From : when.Start,
                 To = filter.To < when.End ? filter.To : when.End,
             }
         );
-        return ofPeriod.Concat(opened);
+        return belongingToPeriod.Concat(openedInPeriod);
     }
 
     /// <summary>Returns the cases that any of the filters finds, in the order of the filters.</summary>
@@ -63,11 +63,11 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
             var page = await cases.ListWithoutStepsAsync(context.Viewer.ForReads(), limited);
             found = [.. found.UnionBy(page.Items, row => row.Id)];
         }
-        var first = await cases.WithStepsAsync([.. found.Take(limit)]);
+        var shown = await cases.WithStepsAsync([.. found.Take(limit)]);
         // the assignees of a secret step are secret too
-        var waiting = first.Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
+        var waiting = shown.Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
         var assignees = await inbox.AssigneesAsync(waiting.Select(row => (row.Id, row.Waits!.Item)), default);
-        var hits = first.Select(row => HitOf(row, assignees[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
+        var hits = shown.Select(row => HitOf(row, assignees[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
         return new(HitKind.Case, found.Length, [.. hits]) { Cases = [.. found.Select(row => row.Id)] };
     }
 

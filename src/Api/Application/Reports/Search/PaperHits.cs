@@ -15,7 +15,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
     internal async Task<SearchHit[]> FindAsync(
         TypedPaperNumber number,
         OrganisationId[]? issuers,
-        Func<DateOnly, bool> isInTime,
+        Func<DateOnly, bool> isInDateRange,
         ViewContext context
     )
     {
@@ -29,7 +29,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
         return
         [
             .. numbered
-                .Where(paper => isInTime(paper.Row.PaperDate) && issuers?.Contains(paper.Row.Issuer) != false)
+                .Where(paper => isInDateRange(paper.Row.PaperDate) && issuers?.Contains(paper.Row.Issuer) != false)
                 .Where(paper => series.AreIn(PaperNumbers.FormatInFull(paper.Row.Number, paper.Row.Series)))
                 .OrderByDescending(paper => paper.Row.PaperDate)
                 .ThenBy(paper => paper.Row.Issuer)
@@ -58,7 +58,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
                 lapsed
             );
         }
-        var inRegister = Addresses.With(
+        var inRegister = Addresses.WithQuery(
             "/papers/number",
             ("organisation", $"{row.Issuer}"),
             ("series", row.Series),

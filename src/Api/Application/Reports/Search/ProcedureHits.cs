@@ -41,7 +41,7 @@ internal static class ProcedureHits
             reading.Places is [var only] && StartPermissions.OrganisationsFor(procedure, context, only).Any()
                 ? only
                 : null;
-        var address = Addresses.With(
+        var address = Addresses.WithQuery(
             $"/cases/start/{Uri.EscapeDataString(procedure.Id)}",
             ("situation", situation?.Id),
             ("organisation", $"{place}")

@@ -11,20 +11,20 @@ internal static class Readings
     private const int MaxReadings = 3;
 
     /// <summary>Returns the readings with a place at the end or at the beginning. The one with the longest place comes first.</summary>
-    public static IEnumerable<Reading> WithPlace(string typed, OrganisationId[] among, ViewContext context)
+    public static IEnumerable<Reading> WithPlace(string typed, OrganisationId[] candidates, ViewContext context)
     {
         var words = typed.Split(' ');
         var lengths = Enumerable.Range(1, words.Length - 1).ToArray();
-        var atEnd = WhilePlaceMatches(lengths.Select(length => (words[..^length], words[^length..])), BeginsName);
-        var atBeginning = WhilePlaceMatches(lengths.Select(length => (words[length..], words[..length])), EndsName);
+        var atEnd = WhilePlaceMatches(lengths.Select(length => (words[..^length], words[^length..])), StartsAtNameBoundary);
+        var atBeginning = WhilePlaceMatches(lengths.Select(length => (words[length..], words[..length])), EndsAtNameBoundary);
         return atEnd.Concat(atBeginning).OrderBy(reading => reading.What.Count(' ')).Take(MaxReadings);
 
         IEnumerable<Reading> WhilePlaceMatches(
             IEnumerable<(string[] What, string[] Where)> splits,
-            Func<string[], OrganisationId, ViewContext, bool> ownsBorderWord
+            Func<string[], OrganisationId, ViewContext, bool> isBorderWordInPlaceName
         )
         {
-            var places = among;
+            var places = candidates;
             foreach (var (what, where) in splits.Where(split => char.IsLetter(split.Where[0][0])))
             {
                 var name = string.Join(' ', where);
@@ -32,7 +32,7 @@ internal static class Readings
                 if (places.Length == 0)
                     yield break;
                 var placeWords = SearchWords.Split(name);
-                if (placeWords.Length < 2 || places.Any(place => ownsBorderWord(placeWords, place, context)))
+                if (placeWords.Length < 2 || places.Any(place => isBorderWordInPlaceName(placeWords, place, context)))
                     yield return new(string.Join(' ', what), name, places);
             }
         }
@@ -43,14 +43,14 @@ internal static class Readings
     /// "Phú Thịnh", and in "Lê Thị Kim thôn 3", "Kim" is not half of "Kim Sơn". So the word at the border must be a whole word of the
     /// place's own name, or be next to the same word in the names of the place and its parents.
     /// </summary>
-    private static bool BeginsName(string[] words, OrganisationId place, ViewContext context) =>
+    private static bool StartsAtNameBoundary(string[] words, OrganisationId place, ViewContext context) =>
         OrganisationSearch.HasOwnWord(place, words[0], context)
         || OrganisationSearch
             .WordPairsOf(place, context)
             .Any(pair => pair.First == words[0] && SearchWords.Matches(words[1], pair.Second));
 
-    /// <summary>The same as <see cref="BeginsName"/>, for a place that is typed first.</summary>
-    private static bool EndsName(string[] words, OrganisationId place, ViewContext context) =>
+    /// <summary>The same as <see cref="StartsAtNameBoundary"/>, for a place that is typed first.</summary>
+    private static bool EndsAtNameBoundary(string[] words, OrganisationId place, ViewContext context) =>
         OrganisationSearch.HasOwnWord(place, words[^1], context)
         || OrganisationSearch.WordPairsOf(place, context).Contains((words[^2], words[^1]));
 }

@@ -29,7 +29,7 @@ public sealed class SearchQueries(
     {
         var context = views.Context(viewer, language);
         var search = new ParsedSearch(request, SearchText.Parse(request.Typed, context.Today), context);
-        var plain = new Reading(search.Text.Words, null, search.FilteredUnits);
+        var plainReading = new Reading(search.Text.Words, null, search.FilteredUnits);
         if (search.Text.Case is { } number)
         {
             var filter = new CaseFilter { Search = new() { Numbers = cases.NumbersOf(number) } };
@@ -38,44 +38,44 @@ public sealed class SearchQueries(
         }
 
         var hasColon = request.Typed.Contains(':', StringComparison.Ordinal);
-        if (hasColon && await ByTitleAsync(search) is { } titled)
+        if (hasColon && await FindByTitleAsync(search) is { } titled)
             return titled;
 
         // start the search for members now, so that it runs while the places are matched
-        var hasNumber = plain.What.Any(char.IsDigit);
-        var findingMembers = hasNumber || search.Text.Paper is not null ? null : MembersAsync(plain, context);
+        var hasNumber = plainReading.What.Any(char.IsDigit);
+        var membersTask = hasNumber || search.Text.Paper is not null ? null : FindMembersAsync(plainReading, context);
 
-        OrganisationId[] among = search.FilteredUnits ?? [.. OrganisationSearch.InReach(context)];
-        OrganisationId[] named = plain.What.Length == 0 ? [] : [.. OrganisationSearch.Find(among, plain.What, context)];
-        var onlyPlace = named.Length > 0 ? new Reading("", plain.What, named) : null;
+        OrganisationId[] candidateUnits = search.FilteredUnits ?? [.. OrganisationSearch.InReach(context)];
+        OrganisationId[] namedUnits = plainReading.What.Length == 0 ? [] : [.. OrganisationSearch.Find(candidateUnits, plainReading.What, context)];
+        var onlyPlace = namedUnits.Length > 0 ? new Reading("", plainReading.What, namedUnits) : null;
         if (search.Text.Paper is { } paper)
-            return await PapersAsync(paper, onlyPlace ?? plain, search);
-        if (plain.What.Length == 0 && search.Text.When is null)
+            return await FindPapersAsync(paper, onlyPlace ?? plainReading, search);
+        if (plainReading.What.Length == 0 && search.Text.When is null)
             return new(request.Typed, null, null, []);
 
         // words that name a place by its number, such as "thôn 3", are not looked for in all names of the province
-        var withPlace = new Lazy<Reading[]>(() => [.. Readings.WithPlace(plain.What, among, context)]);
+        var withPlace = new Lazy<Reading[]>(() => [.. Readings.WithPlace(plainReading.What, candidateUnits, context)]);
         var namesPlace =
             hasNumber && (onlyPlace is not null || withPlace.Value.Any(reading => reading.Where!.Any(char.IsDigit)));
-        findingMembers ??= namesPlace ? Task.FromResult<NamedMember[]>([]) : MembersAsync(plain, context);
-        var found = await FindByReadingAsync(plain, search, findingMembers, onlyPlace);
+        membersTask ??= namesPlace ? Task.FromResult<NamedMember[]>([]) : FindMembersAsync(plainReading, context);
+        var found = await FindByReadingAsync(plainReading, search, membersTask, onlyPlace);
         if (found.Groups.Count == 0)
             foreach (var reading in withPlace.Value)
                 if (
-                    await FindByReadingAsync(reading, search, MembersAsync(reading, context)) is
+                    await FindByReadingAsync(reading, search, FindMembersAsync(reading, context)) is
                     { Groups.Count: > 0 } atPlace
                 )
                     return await WithTextsAsync(atPlace, [reading], search);
 
-        if (found.Groups.Count == 0 && !hasColon && await ByTitleAsync(search) is { } withoutColon)
+        if (found.Groups.Count == 0 && !hasColon && await FindByTitleAsync(search) is { } withoutColon)
             return withoutColon;
         if (namesPlace && found.What.Length > 0)
-            return await WithTextsAsync(found, [.. withPlace.Value, plain], search);
-        return await WithTextsAsync(found, found.Groups.Count > 0 ? [plain] : [plain, .. withPlace.Value], search);
+            return await WithTextsAsync(found, [.. withPlace.Value, plainReading], search);
+        return await WithTextsAsync(found, found.Groups.Count > 0 ? [plainReading] : [plainReading, .. withPlace.Value], search);
     }
 
     /// <summary>Reads the words as a procedure's name and a subject. Null if no case has such a title.</summary>
-    private async Task<SearchView?> ByTitleAsync(ParsedSearch search)
+    private async Task<SearchView?> FindByTitleAsync(ParsedSearch search)
     {
         var today = search.Context.Today;
         foreach (var title in cases.TitlesIn(search.Request.Typed))
@@ -85,7 +85,7 @@ public sealed class SearchQueries(
             if (name.Words.Length == 0)
                 continue;
             var reading = new Reading(name.Words, null, search.FilteredUnits);
-            var filters = cases.During(subject.When, await FiltersOfSubjectAsync(reading, search));
+            var filters = cases.RestrictToPeriod(subject.When, await FiltersOfSubjectAsync(reading, search));
             // a day may be part of the name itself, as in that of a sitting
             if (name.When is not null)
                 filters =
@@ -105,7 +105,7 @@ public sealed class SearchQueries(
     private async Task<CaseFilter[]> FiltersOfSubjectAsync(Reading subject, ParsedSearch search)
     {
         var context = search.Context;
-        var filters = CaseFiltersOf(subject, await MembersAsync(subject, context), [], search);
+        var filters = CaseFiltersOf(subject, await FindMembersAsync(subject, context), [], search);
         OrganisationId[] named =
         [
             .. OrganisationSearch
@@ -145,12 +145,12 @@ public sealed class SearchQueries(
     private async Task<SearchView> FindByReadingAsync(
         Reading reading,
         ParsedSearch search,
-        Task<NamedMember[]> findingMembers,
+        Task<NamedMember[]> membersTask,
         Reading? onlyPlace = null
     )
     {
         var procedures = ProcedureHits.Find(definitions.Published, reading, search.Context).ToArray();
-        var members = await findingMembers;
+        var members = await membersTask;
         if (members.Length == 0 && procedures.Length == 0)
             reading = onlyPlace ?? reading;
         // if a person or a procedure matches too, an organisation must match by whole words of its own name
@@ -178,7 +178,7 @@ public sealed class SearchQueries(
             ),
             search.Group(HitKind.Page, [.. PagesOf(HitKind.Page, reading, search)]),
             await cases.FindAsync(
-                cases.During(search.Text.When, filters),
+                cases.RestrictToPeriod(search.Text.When, filters),
                 search.ShownOf(HitKind.Case),
                 search.Context
             ),
@@ -194,7 +194,7 @@ public sealed class SearchQueries(
         return search.View(reading, groups.OrderByDescending(group => wantsCases && group.Kind == HitKind.Case));
     }
 
-    private async Task<SearchView> PapersAsync(TypedPaperNumber number, Reading reading, ParsedSearch search)
+    private async Task<SearchView> FindPapersAsync(TypedPaperNumber number, Reading reading, ParsedSearch search)
     {
         var hits = await papers.FindAsync(number, reading.Places, search.IsInTime, search.Context);
         var what = $"số {number.Serial}-{number.Series}".TrimEnd('-');
@@ -202,12 +202,12 @@ public sealed class SearchQueries(
     }
 
     /// <summary>Those whose name ends with the words come first, because people are called by their given name, which comes last.</summary>
-    private async Task<NamedMember[]> MembersAsync(Reading reading, ViewContext context)
+    private async Task<NamedMember[]> FindMembersAsync(Reading reading, ViewContext context)
     {
         if (reading.What.Length == 0)
             return [];
         // a query with thousands of places is slow, and most words beside a place are no name at all
-        if (reading.Places?.Length > CaseSearch.FewPlaces && await names.IsNobodysNameAsync(reading.What))
+        if (reading.Places?.Length > CaseSearch.MaxFewPlaces && await names.IsNobodysNameAsync(reading.What))
             return [];
         var scope = context.Viewer.ForReads();
         var places = reading.PathsIn(context);

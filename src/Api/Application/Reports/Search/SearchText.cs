@@ -16,14 +16,14 @@ public sealed record TypedPaperNumber(int Serial, string Series);
 /// <summary>The parsed search text: the number of a case or a paper, a time, and the other words.</summary>
 public sealed partial record SearchText(string Words)
 {
-    public const int MaxLetters = 200;
+    public const int MaxLength = 200;
 
     private const RegexOptions Options =
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
-    private const string Start = "(?<![^ ])";
-    private const string End = "(?![^ ])";
+    private const string WordStart = "(?<![^ ])";
+    private const string WordEnd = "(?![^ ])";
     private const string Year = "(?<year>20[0-9]{2})";
-    private const string OfYear = $"(( ?/ ?|-| n[ăa]m | ){Year})?";
+    private const string OptionalYear = $"(( ?/ ?|-| n[ăa]m | ){Year})?";
     private const string Month = "0?(?<month>1[0-2]|[1-9])";
 
     private static readonly string[] RomanQuarters = ["I", "II", "III", "IV"];
@@ -37,18 +37,18 @@ public sealed partial record SearchText(string Words)
 
     public static SearchText Parse(string? typed, DateOnly today)
     {
-        var plain = Dash().Replace(Spelling.Figures(string.Concat((typed ?? "").Take(MaxLetters))), "-");
+        var plain = Dash().Replace(Spelling.NormalizeDigits(string.Concat((typed ?? "").Take(MaxLength))), "-");
         var rest = NonWordCharacters().Replace(FullStop().Replace(plain, " "), " ");
         var @case = Extract(CaseNumber(), CaseOf);
-        var when = Extract(Day(), DayOf)
-            ?? Extract(DayInWords(), DayInWordsOf)
+        var when = Extract(DayPattern(), DayOf)
+            ?? Extract(DayInWordsPattern(), DayInWordsOf)
             ?? Extract(Months(), match => PeriodOf(match, today));
         var paper = Extract(PaperNumber(), match => new TypedPaperNumber(
-            Number(match, "serial"),
+            ReadNumber(match, "serial"),
             match.Groups["series"].Value
         ));
         var words = Salutation
-            .Without(rest)
+            .Strip(rest)
             .Split(' ')
             .Where(word => SearchWords.Split(word).Length > 0)
             .Take(SearchWords.MaxWords);
@@ -72,7 +72,7 @@ public sealed partial record SearchText(string Words)
     private static TypedCaseNumber CaseOf(Match match) =>
         new(
             match.Groups["prefix"].Value.ToUpperInvariant(),
-            $"{match.Groups["year"]}/{Number(match, "serial"):0000}{match.Groups["part"]}"
+            $"{match.Groups["year"]}/{ReadNumber(match, "serial"):0000}{match.Groups["part"]}"
         );
 
     private static Period? DayOf(Match match) => PeriodOfDay(match.Groups["day"].Value);
@@ -85,11 +85,11 @@ public sealed partial record SearchText(string Words)
     private static Period PeriodOf(Match match, DateOnly today)
     {
         var hasYear = match.Groups["year"].Success;
-        var year = hasYear ? Number(match, "year") : today.Year;
+        var year = hasYear ? ReadNumber(match, "year") : today.Year;
         var isMonth = match.Groups["month"].Success;
         if (!isMonth && !match.Groups["quarter"].Success)
             return new($"{year}", new(year, 1, 1), new(year, 12, 31));
-        var start = new DateOnly(year, isMonth ? Number(match, "month") : 3 * QuarterOf(match) - 2, 1);
+        var start = new DateOnly(year, isMonth ? ReadNumber(match, "month") : 3 * QuarterOf(match) - 2, 1);
         if (!hasYear && start > today)
             start = start.AddYears(-1);
         return MeetingPeriods.GetPeriod(start, months: isMonth ? 1 : 3);
@@ -98,10 +98,10 @@ public sealed partial record SearchText(string Words)
     private static int QuarterOf(Match match)
     {
         var roman = Array.IndexOf(RomanQuarters, match.Groups["quarter"].Value.ToUpperInvariant());
-        return roman >= 0 ? roman + 1 : Number(match, "quarter");
+        return roman >= 0 ? roman + 1 : ReadNumber(match, "quarter");
     }
 
-    private static int Number(Match match, string group) =>
+    private static int ReadNumber(Match match, string group) =>
         int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(@"[^\p{L}\p{M}0-9/.'’-]+")]
@@ -114,33 +114,33 @@ public sealed partial record SearchText(string Words)
     [GeneratedRegex(@"\.+(?![\p{L}0-9])")]
     private static partial Regex FullStop();
 
-    [GeneratedRegex(Start + "ng[àa]y (?<day>[0-9]{1,2}) th[áa]ng " + Month + " n[ăa]m " + Year + End, Options)]
-    private static partial Regex DayInWords();
+    [GeneratedRegex(WordStart + "ng[àa]y (?<day>[0-9]{1,2}) th[áa]ng " + Month + " n[ăa]m " + Year + WordEnd, Options)]
+    private static partial Regex DayInWordsPattern();
 
     [GeneratedRegex(
-        Start
+        WordStart
             + @"(s[ốơo] )?((?<prefix>\p{L}{1,6})[ -]?)?"
             + Year
             + " ?/ ?(?<serial>[0-9]{1,7})(?<part>(-[0-9]+)*)"
-            + End,
+            + WordEnd,
         Options
     )]
     private static partial Regex CaseNumber();
 
-    [GeneratedRegex(Start + "(ng[àa]y )?(?<day>[0-9]{1,2}[/.-][0-9]{1,2}[/.-]20[0-9]{2})" + End, Options)]
-    private static partial Regex Day();
+    [GeneratedRegex(WordStart + "(ng[àa]y )?(?<day>[0-9]{1,2}[/.-][0-9]{1,2}[/.-]20[0-9]{2})" + WordEnd, Options)]
+    private static partial Regex DayPattern();
 
     [GeneratedRegex(
-        $"{Start}((th[áa]ng|month) {Month}{OfYear}|{Month}/{Year}|(qu[ýy]|quarter) (?<quarter>[1-4]|iv|iii|ii|i){OfYear}|(n[ăa]m|year) {Year}){End}",
+        $"{WordStart}((th[áa]ng|month) {Month}{OptionalYear}|{Month}/{Year}|(qu[ýy]|quarter) (?<quarter>[1-4]|iv|iii|ii|i){OptionalYear}|(n[ăa]m|year) {Year}){WordEnd}",
         Options
     )]
     private static partial Regex Months();
 
     // a bare "số 27" is a paper only at the beginning: "tổ dân phố số 3" is a place
     [GeneratedRegex(
-        Start
+        WordStart
             + @"((s[ốo] )?(?<serial>[0-9]{1,7}) ?[-/] ?(?<series>\p{L}[\p{L}/-]*)|^ *s[ốo] (?<serial>[0-9]{1,7}))"
-            + End,
+            + WordEnd,
         Options
     )]
     private static partial Regex PaperNumber();

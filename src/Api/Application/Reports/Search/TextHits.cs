@@ -47,13 +47,13 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         CaseId[] candidates = [.. (await texts.FindAsync(query, MaxCandidates)).Except(listed)];
         if (candidates.Length == 0)
             return [];
-        var seen = await cases.VisibilityAsync(context.Viewer.ForReads() with { HidesRestricted = true }, candidates);
+        var visibility = await cases.VisibilityAsync(context.Viewer.ForReads() with { HidesRestricted = true }, candidates);
         var words = SearchWords.Split(query.Words);
         var hits = new List<Hit>();
-        var blocks = candidates.Intersect(seen.Visible).Chunk(HitGroup.MaxHits + 1);
-        foreach (var block in blocks.TakeWhile(_ => hits.Count <= HitGroup.MaxHits))
+        var batches = candidates.Intersect(visibility.Visible).Chunk(HitGroup.MaxHits + 1);
+        foreach (var batch in batches.TakeWhile(_ => hits.Count <= HitGroup.MaxHits))
         {
-            var withTexts = await texts.ReadAsync(block, withPapers: query.Kind == TextKind.Paper);
+            var withTexts = await texts.ReadAsync(batch, withPapers: query.Kind == TextKind.Paper);
             hits.AddRange(withTexts.Select(@case => BestIn(@case, words)).OfType<Hit>());
         }
         return [.. hits];
@@ -73,10 +73,10 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
     {
         if (context.Viewer.Sees(OrganisationDirectory.Everywhere))
             return null;
-        var own = context.Viewer.Posts.Select(post => post.Organisation);
+        var viewerUnits = context.Viewer.Posts.Select(post => post.Organisation);
         return
         [
-            .. own.SelectMany(unit => CampaignQueries.EverWithin.Get(context.Organisations, context.Today, unit))
+            .. viewerUnits.SelectMany(unit => CampaignQueries.EverWithin.Get(context.Organisations, context.Today, unit))
                 .Distinct(),
         ];
     }

@@ -12,7 +12,7 @@ internal sealed record TypedTitle(string Procedure, string Subject)
     /// <summary>Returns a title for each procedure whose name, in either language, begins the text. The longest name comes first.</summary>
     public static IEnumerable<TypedTitle> Read(string typed, IEnumerable<Definition> procedures)
     {
-        var words = WordsOf(string.Concat(typed.Take(SearchText.MaxLetters)));
+        var words = WordsOf(string.Concat(typed.Take(SearchText.MaxLength)));
         return from procedure in procedures
             from name in new[] { procedure.Name.Vi, procedure.Name.In(Language.English) }.Distinct()
             let length = WordsOf(name).Length

@@ -11,10 +11,10 @@ namespace Procedures.Api.Application.Reports.Upwards;
 
 /// <summary>The figures of a report, as merge fields: a table of the known figures, and sentences for the rest of the board.</summary>
 [Singleton]
-public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
+public sealed class UpwardFigures(KnownFigureQueries knownFigures, BoardFigures board)
 {
     /// <summary>These are always in the table. The others are there only if they count something.</summary>
-    private static readonly string[] Usual =
+    private static readonly string[] StandardFigures =
     [
         KnownFigure.Members,
         KnownFigure.Full,
@@ -29,7 +29,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
     ];
 
     /// <summary>The lines of the board that a monthly or quarterly report has too.</summary>
-    private static readonly string[] OfShortPeriods =
+    private static readonly string[] ShortPeriodFigures =
     [
         Figure.Informed,
         Figure.Proposals,
@@ -38,10 +38,10 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
     ];
 
     /// <summary>Returns the first day on which the register knows the unit's members; null if it knows none.</summary>
-    internal async Task<DateOnly?> BeginsAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
+    internal async Task<DateOnly?> RegisterStartAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
     {
         var days = FigurePeriod.YearTo(today);
-        return (await board.MembersAsync(cancel)).Begins(unit, days);
+        return (await board.MembersAsync(cancel)).FirstKnownDay(unit, days);
     }
 
     internal async Task<Fields> BuildAsync(
@@ -54,15 +54,15 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today));
         string[] ids =
         [
-            .. from figure in known.Catalogue(period.Days)
+            .. from figure in knownFigures.Catalogue(period.Days)
             where !(figure.IsOfRatings && !period.Days.IsYear) && !(isCell && figure.Id == KnownFigure.Cells)
             select figure.Id,
         ];
-        var begins = await BeginsAsync(unit, context.Today, cancel);
+        var registerStart = await RegisterStartAsync(unit, context.Today, cancel);
         var now = await ValuesAsync(period);
         var before = (await ValuesAsync(period.Before())).ToDictionary(figure => figure.Id, figure => figure.Total);
         var isRunning = period.Days.Last >= context.Today;
-        var growing = known
+        var cumulativeIds = knownFigures
             .Catalogue(period.Days)
             .Where(figure => figure.IsFlow || figure.IsOfRatings)
             .Select(figure => figure.Id)
@@ -70,8 +70,8 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         var rows =
             from figure in now
             let earlier = before.GetValueOrDefault(figure.Id) ?? Unknown
-            where Usual.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
-            select RowOf(figure, earlier, isComparable: !(isRunning && growing.Contains(figure.Id)));
+            where StandardFigures.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
+            select RowOf(figure, earlier, isComparable: !(isRunning && cumulativeIds.Contains(figure.Id)));
 
         var lines = (await board.LinesAsync(unit, period.Days, cancel))
             .Where(line => MayShow(line, unit, context))
@@ -79,26 +79,26 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         var others = lines.Where(line =>
             ids.Contains(line.Figure.Id)
                 ? line is { Figure.HasTarget: true, Now.Of: not null } && !period.IsShort
-                : OfShortPeriods.Contains(line.Figure.Id) || !period.IsShort && !isCell && begins <= period.Days.Last
+                : ShortPeriodFigures.Contains(line.Figure.Id) || !period.IsShort && !isCell && registerStart <= period.Days.Last
         );
         return new()
         {
             ["figures"] = rows.ToList(),
-            ["remarks"] = Listed(RemarksOn(period, begins, context.Today)),
+            ["remarks"] = ToFieldList(RemarksOn(period, registerStart, context.Today)),
             ["hasMeetings"] = now.Any(figure => figure is { Id: KnownFigure.Met, Total.N: not null }),
-            ["others"] = Listed(FigureSentences.Describe([.. others]).SelectMany(part => part.Sentences)),
+            ["others"] = ToFieldList(FigureSentences.Describe([.. others]).SelectMany(part => part.Sentences)),
             // an office's own template may print the whole board
             ["groups"] = FigureSentences
                 .Describe(lines)
-                .Select(part => new Fields { ["name"] = part.Name, ["lines"] = Listed(part.Sentences) })
+                .Select(part => new Fields { ["name"] = part.Name, ["lines"] = ToFieldList(part.Sentences) })
                 .ToList(),
         };
 
-        async Task<IEnumerable<KnownFigureView>> ValuesAsync(UpwardPeriod of)
+        async Task<IEnumerable<KnownFigureView>> ValuesAsync(UpwardPeriod forPeriod)
         {
-            var found = await known.FindAsync(context.Viewer, unit, of.Days, ids, context.Language, units: [], cancel);
+            var found = await knownFigures.FindAsync(context.Viewer, unit, forPeriod.Days, ids, context.Language, units: [], cancel);
             return from figure in found?.Figures ?? []
-                select figure.Id == KnownFigure.Cells && !(begins <= of.Days.Last)
+                select figure.Id == KnownFigure.Cells && !(registerStart <= forPeriod.Days.Last)
                     ? figure with
                     {
                         Total = Unknown,
@@ -109,7 +109,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
 
     private static KnownValue Unknown => new(null, null, FigureNumber.Unknown.Words.Vi);
 
-    private static List<Fields> Listed(IEnumerable<string> sentences) =>
+    private static List<Fields> ToFieldList(IEnumerable<string> sentences) =>
         [.. sentences.Select(words => new Fields { ["words"] = words })];
 
     /// <summary>The change is shown only if both values are complete counts, not shares or partial counts.</summary>
@@ -137,13 +137,13 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             _ => value.Words,
         };
 
-    private static IEnumerable<string> RemarksOn(UpwardPeriod period, DateOnly? begins, DateOnly today)
+    private static IEnumerable<string> RemarksOn(UpwardPeriod period, DateOnly? registerStart, DateOnly today)
     {
         var days = period.Days;
         yield return days.Last >= today
             ? $"Kỳ báo cáo chưa kết thúc. Số liệu tính từ ngày {days.First.Print()} đến ngày {today.Print()}."
             : $"Số liệu tính từ ngày {days.First.Print()} đến hết ngày {days.Last.Print()}.";
-        if (begins is not { } first)
+        if (registerStart is not { } first)
             yield return "Đơn vị chưa có danh sách đảng viên trên hệ thống.";
         else if (first > period.Before().Days.First)
             yield return $"Sổ đảng viên trên hệ thống có từ ngày {first.Print()}; thời gian trước đó chưa có số liệu.";
@@ -159,8 +159,8 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             return !context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
         if (context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionVisibility.Nothing)
             return true;
-        var least = context.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today, context.Province).Count;
+        var minGroupSize = context.Rules.GetValue(GuardedOverrides.SmallGroupRule, context.Today, context.Province).Count;
         return unit == context.Organisations.Root
-            && new[] { line.Now.N, line.Before.N }.All(number => number is null or 0 || number >= least);
+            && new[] { line.Now.N, line.Before.N }.All(number => number is null or 0 || number >= minGroupSize);
     }
 }

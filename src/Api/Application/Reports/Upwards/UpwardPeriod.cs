@@ -43,7 +43,7 @@ public sealed record UpwardPeriod(string Id, FigurePeriod Days, Text Name)
     }
 
     /// <summary>The month, the quarter and the year that have just ended or are running, and the latest first half-year.</summary>
-    public static UpwardPeriod[] Usual(DateOnly today)
+    public static UpwardPeriod[] CommonPeriods(DateOnly today)
     {
         var month = MonthOf(today);
         var quarter = From(Quarters, today);
@@ -54,7 +54,7 @@ public sealed record UpwardPeriod(string Id, FigurePeriod Days, Text Name)
 
     private static UpwardPeriod From(Recurrence every, DateOnly day)
     {
-        var period = every.InCalendar(day)!;
+        var period = every.CalendarPeriodOn(day)!;
         return new(period.Id, new(period.Start, period.End), period.Name) { Every = every };
     }
 }

@@ -38,9 +38,9 @@ public sealed class UpwardReports(
     internal const string Template = "half-year-figures";
 
     /// <summary>More papers than this are counted by series.</summary>
-    private const int MostPapers = 100;
+    private const int MaxListedPapers = 100;
 
-    private const int MostPlaces = 5;
+    private const int MaxNamedPlaces = 5;
 
     /// <summary>Returns null if the viewer may not see the unit, or if the period has not begun.</summary>
     /// <param name="unit">null: the viewer's highest</param>
@@ -54,29 +54,29 @@ public sealed class UpwardReports(
     {
         var context = views.Context(viewer, Language.Vietnamese);
         var today = context.Today;
-        if (FigureQueries.UnitOf(viewer, unit, context) is not { } own || period?.Days.First > today)
+        if (FigureQueries.UnitOf(viewer, unit, context) is not { } reportingUnit || period?.Days.First > today)
             return null;
         var month = UpwardPeriod.MonthOf(today);
-        period ??= await figures.BeginsAsync(own, today, cancel) < month.Days.First ? month.Before() : month;
+        period ??= await figures.RegisterStartAsync(reportingUnit, today, cancel) < month.Days.First ? month.Before() : month;
 
-        var heading = FormFiles.HeadingOf(own, context.Organisations, context.Now);
-        var fields = await figures.BuildAsync(own, period, context, cancel);
+        var heading = FormFiles.HeadingOf(reportingUnit, context.Organisations, context.Now);
+        var fields = await figures.BuildAsync(reportingUnit, period, context, cancel);
         fields["period"] = period.Name.Vi;
         fields["thisPeriod"] = period.Name.Vi.UpperFirst();
         fields["lastPeriod"] = period.Before().Name.Vi.UpperFirst();
         fields["nextPeriod"] = period.NextName().Vi;
         fields["today"] = today.Print();
-        fields["issued"] = await IssuedAsync(own, period, context, cancel);
-        fields["late"] = await LateAsync(own, context);
-        var totals = await requests.TotalsAsync(viewer, own, period.Days, context.Language, cancel);
+        fields["issued"] = await IssuedPapersAsync(reportingUnit, period, context, cancel);
+        fields["late"] = await OverdueStepsAsync(reportingUnit, context);
+        var totals = await requests.TotalsAsync(viewer, reportingUnit, period.Days, context.Language, cancel);
         fields["requests"] = totals.Select(FieldsOf).ToList();
-        fields["paper"] = PaperValues(own, heading, context);
+        fields["paper"] = PaperValues(reportingUnit, heading, context);
         var html = templates.On(referenceData.Current.Overrides, today).Print(Template, fields);
-        return new(context.Organisation(own), period, heading.Above, PastedSigns.Replace(html));
+        return new(context.Organisation(reportingUnit), period, heading.Above, PastedSigns.Replace(html));
     }
 
     /// <summary>The unit's papers of the period, without restricted ones. Null if the viewer may not read its register.</summary>
-    private async Task<Fields?> IssuedAsync(
+    private async Task<Fields?> IssuedPapersAsync(
         OrganisationId unit,
         UpwardPeriod period,
         ViewContext context,
@@ -103,7 +103,7 @@ public sealed class UpwardReports(
                 )
                     found.Add((book.Series, line));
         }
-        if (found.Count > MostPapers)
+        if (found.Count > MaxListedPapers)
         {
             var series = found
                 .CountBy(paper => paper.Series)
@@ -125,7 +125,7 @@ public sealed class UpwardReports(
     }
 
     /// <summary>The tasks that are overdue today, by step. No earlier state of them is kept.</summary>
-    private async Task<List<Fields>> LateAsync(OrganisationId unit, ViewContext context)
+    private async Task<List<Fields>> OverdueStepsAsync(OrganisationId unit, ViewContext context)
     {
         var late = await overdue.ReadAsync(unit, context.Today);
         return
@@ -140,7 +140,7 @@ public sealed class UpwardReports(
                 ["count"] = context.Number(step.Count()),
                 ["due"] = oldest.Due.Print(),
                 ["places"] =
-                    places.Length > MostPlaces
+                    places.Length > MaxNamedPlaces
                         ? $"{context.Number(places.Length)} tổ chức"
                         : string.Join("; ", places.Select(context.OrganisationName)),
             },
@@ -171,9 +171,9 @@ public sealed class UpwardReports(
         var today = context.Today;
         var isCell = OrganisationTypes.IsCell(tree.TypeAt(unit, today));
         var signer = tree.PostAt(unit, isCell ? Roles.CellSecretary : Roles.CommitteeSecretary, today).FirstOrDefault();
-        var hasStanding = unit == tree.Root || !tree.Body(unit, Bodies.StandingCommittee, today).IsEmpty;
-        var committee = hasStanding ? "T/M BAN THƯỜNG VỤ" : "T/M ĐẢNG ỦY";
-        var words = new Fields
+        var hasStandingCommittee = unit == tree.Root || !tree.Body(unit, Bodies.StandingCommittee, today).IsEmpty;
+        var committee = hasStandingCommittee ? "T/M BAN THƯỜNG VỤ" : "T/M ĐẢNG ỦY";
+        var fields = new Fields
         {
             ["issuer"] = heading.Issuer.ToUpperInvariant(),
             ["place"] = heading.Place,
@@ -187,11 +187,11 @@ public sealed class UpwardReports(
         };
         if (heading.Above is { } above)
         {
-            words["above"] = above.ToUpperInvariant();
-            words["aboveName"] = above;
+            fields["above"] = above.ToUpperInvariant();
+            fields["aboveName"] = above;
         }
         if (signer is not null)
-            words["signer"] = PersonNames.Written(signer.Name);
-        return words;
+            fields["signer"] = PersonNames.FixCapitalisation(signer.Name);
+        return fields;
     }
 }

@@ -37,18 +37,18 @@ internal static class DatedLines
             if (!daily.Members.Holds(values))
                 continue;
             var opens = daily.On.Evaluate(values).Day;
-            YearCase[] own = [.. cases[member.Id]];
+            YearCase[] memberCases = [.. cases[member.Id]];
             if ((watched?.Due?.Evaluate(values).Day ?? opens) is not { } day)
                 scope.Undated.Add((name, member));
             // if the day is only the opening date and the member has no open case, nothing shows that work is still
             // pending
-            else if (scope.Shows(day, isPending: watched is not null || own.Length > 0))
+            else if (scope.Shows(day, isPending: watched is not null || memberCases.Length > 0))
                 entries.Add(
-                    new(member.Cell, day, scope.StateOf(definition, member.Cell, own))
+                    new(member.Cell, day, scope.StateOf(definition, member.Cell, memberCases))
                     {
                         HasDay = true,
                         Opens = opens,
-                        Cases = own,
+                        Cases = memberCases,
                         Person = member.Id,
                         Name = member.Name,
                     }
@@ -68,13 +68,13 @@ internal static class DatedLines
         foreach (var place in scope.Within.Where(place => definition.Start.For.Contains(scope.TypeOf(place))))
         {
             var latest = congresses[place].LastOrDefault();
-            YearCase[] own = [.. cases[place].TakeLast(1)];
+            YearCase[] latestCase = [.. cases[place].TakeLast(1)];
             if (latest is not null && scope.Shows(latest.From, isPending: false))
             {
-                var state = own is [{ IsOpen: true }] ? YearState.Open : YearState.Done;
-                entries.Add(new(place, latest.From, state) { HasDay = true, Cases = own });
+                var state = latestCase is [{ IsOpen: true }] ? YearState.Open : YearState.Done;
+                entries.Add(new(place, latest.From, state) { HasDay = true, Cases = latestCase });
             }
-            YearCase[] open = [.. own.Where(row => row.IsOpen)];
+            YearCase[] open = [.. latestCase.Where(row => row.IsOpen)];
             if (latest is null || Value.GetValue(latest.Data, "termUntil").Day is not { } end)
                 scope.WithoutTerm.Add(place);
             else if (scope.Shows(end, isPending: true))

@@ -16,7 +16,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
 
     /// <summary>The records from which the planned day is counted.</summary>
     public (string Kind, string Value)[] Planning { get; } =
-        opening is null ? [] : [.. Outlook.RecordsPlanning(opening)];
+        opening is null ? [] : [.. Outlook.RecordValuesForPlannedDay(opening)];
 
     /// <summary>The suggested campaign that opens the cases. Its dates also apply to those cases.</summary>
     private RecurringLines? Campaign { get; init; }
@@ -72,13 +72,13 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
             var entries = new List<YearEntry>();
             foreach (var place in expected.Union(casesAt.Select(at => at.Key)))
             {
-                YearCase[] own = [.. casesAt[place].Where(row => row.Outcome != PeriodEnds.OutOfScope)];
-                if (own.Length == 0 && (casesAt.Contains(place) || scope.Tree.Get(place).Dissolved < period.End))
+                YearCase[] placeCases = [.. casesAt[place].Where(row => row.Outcome != PeriodEnds.OutOfScope)];
+                if (placeCases.Length == 0 && (casesAt.Contains(place) || scope.Tree.Get(place).Dissolved < period.End))
                     continue;
-                var isCounted = scope.IsWide && place != scope.Unit;
-                var days = hasOwnDays && !isCounted ? await DaysAsync(place, period) : usualDays;
-                var knowsDay = !withoutDay.Contains(place) && !(hasOwnDays && isCounted);
-                var entry = EntryOf(place, period, knowsDay ? days : days with { Planned = null }, own);
+                var isOnlyCounted = scope.IsWide && place != scope.Unit;
+                var days = hasOwnDays && !isOnlyCounted ? await DaysAsync(place, period) : usualDays;
+                var knowsDay = !withoutDay.Contains(place) && !(hasOwnDays && isOnlyCounted);
+                var entry = EntryOf(place, period, knowsDay ? days : days with { Planned = null }, placeCases);
                 entry = entry with { Members = await MembersAsync(entry, period) };
                 if (scope.Within.Contains(place) || entry.Members is [_, ..])
                     entries.Add(entry);
@@ -154,9 +154,9 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         IEnumerable<OrganisationId> candidates = IsSuggested ? [scope.Unit] : scope.Within.Concat(above);
         var isByType = Outlook.IsByType(opening);
         var places = new List<OrganisationId>();
-        foreach (var alike in candidates.GroupBy(place => isByType ? scope.TypeOf(place) : $"{place}"))
-            if (await scope.AskAsync(() => scope.OutlookOf(definition, alike.First()).IsInScope(opening, period)))
-                places.AddRange(alike);
+        foreach (var similarPlaces in candidates.GroupBy(place => isByType ? scope.TypeOf(place) : $"{place}"))
+            if (await scope.AskAsync(() => scope.OutlookOf(definition, similarPlaces.First()).IsInScope(opening, period)))
+                places.AddRange(similarPlaces);
         return [.. places];
     }
 

@@ -87,31 +87,31 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         var shown = QueryValues.Year(year, context.Today);
         if (Math.Abs(shown - context.Today.Year) > YearsAround)
             QueryValues.Refuse("year", $"{context.Today.Year - YearsAround}–{context.Today.Year + YearsAround}");
-        return FigureQueries.UnitOf(viewer, unit, context) is { } seen
-            ? sources.ScopeOf(seen, shown, context, cancel)
+        return FigureQueries.UnitOf(viewer, unit, context) is { } visibleUnit
+            ? sources.ScopeOf(visibleUnit, shown, context, cancel)
             : null;
     }
 
     private static IEnumerable<YearGap> GapsOf(YearScope scope)
     {
         var context = scope.Context;
-        var cells = $"/organisations/cells?unit={scope.Unit}";
-        var byKind = scope.WithoutTerm.ToLookup(place => OrganisationTypes.IsCell(scope.TypeOf(place)));
-        OrganisationId[] committees = [.. byKind[false].Order()];
+        var cellsAddress = $"/organisations/cells?unit={scope.Unit}";
+        var byIsCell = scope.WithoutTerm.ToLookup(place => OrganisationTypes.IsCell(scope.TypeOf(place)));
+        OrganisationId[] committees = [.. byIsCell[false].Order()];
         if (scope.WithoutDay.Count > 0)
         {
-            var gap = Gap(new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"), [.. scope.WithoutDay], cells);
+            var gap = Gap(new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"), [.. scope.WithoutDay], cellsAddress);
             if (
                 gap.Address is null
-                && scope.RecordsDay is { } own
-                && StartPermissions.OrganisationsFor(own, context, scope.Unit).Any()
+                && scope.RecordsDay is { } procedure
+                && StartPermissions.OrganisationsFor(procedure, context, scope.Unit).Any()
             )
-                gap = gap with { Address = $"/cases/start/{own.Id}?organisation={scope.Unit}" };
+                gap = gap with { Address = $"/cases/start/{procedure.Id}?organisation={scope.Unit}" };
             yield return gap;
         }
         var noTerm = new Text("Chưa ghi nhiệm kỳ", "No term on record");
-        if (byKind[true].Any())
-            yield return Gap(noTerm, [.. byKind[true]], cells);
+        if (byIsCell[true].Any())
+            yield return Gap(noTerm, [.. byIsCell[true]], cellsAddress);
         if (committees is [var first, ..])
             yield return Gap(noTerm, committees, $"/organisations/{first}/earlier-records");
         foreach (var lacking in scope.Undated.GroupBy(found => found.Day, found => found.Member))

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Reports.Years;
 internal sealed class YearRows(YearScope scope)
 {
     /// <summary>Up to this many members or cases of one month are named, not counted.</summary>
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     private ViewContext Context => scope.Context;
 
@@ -35,11 +35,11 @@ internal sealed class YearRows(YearScope scope)
     public IEnumerable<YearRow> Build(YearLine line, bool withMonth)
     {
         var title = TitleOf(line, withMonth);
-        var isFew = line.Entries.Count <= (line.Period is null ? MostNamed : 1);
+        var isFew = line.Entries.Count <= (line.Period is null ? MaxNamed : 1);
         var isOfOthers = scope.IsWide && line.Entries.Any(entry => entry.Place != scope.Unit);
         if (isFew && !isOfOthers || scope.Within.Count == 1)
             return Sort(line.Entries).Select(entry => RowOf(line, entry, title));
-        return [CountOf(line, line.Entries, scope.Unit, title)];
+        return [SummaryRowOf(line, line.Entries, scope.Unit, title)];
     }
 
     /// <summary>Returns the entries of a line. A wide unit gets a count for each unit directly below it.</summary>
@@ -52,7 +52,7 @@ internal sealed class YearRows(YearScope scope)
             orderby branch.All(entry => entry.State == YearState.Done), branch.Key
             from row in branch.Key == scope.Unit
                 ? branch.Select(entry => RowOf(line, entry, title: null))
-                : [CountOf(line, [.. branch], branch.Key, Context.OrganisationName(branch.Key))]
+                : [SummaryRowOf(line, [.. branch], branch.Key, Context.OrganisationName(branch.Key))]
             select row;
     }
 
@@ -66,7 +66,7 @@ internal sealed class YearRows(YearScope scope)
         return place;
     }
 
-    private YearRow CountOf(YearLine line, IReadOnlyList<YearEntry> entries, OrganisationId unit, string title)
+    private YearRow SummaryRowOf(YearLine line, IReadOnlyList<YearEntry> entries, OrganisationId unit, string title)
     {
         var byState = entries.CountBy(entry => entry.State).ToDictionary();
         var parts = byState
@@ -78,14 +78,14 @@ internal sealed class YearRows(YearScope scope)
         return new(title)
         {
             Day = entries.All(entry => entry.HasDay && entry.Due == entries[0].Due) ? entries[0].Due : null,
-            Notes = [counts.Length > 0 ? $"{HowMany(entries)}: {counts}" : HowMany(entries), .. NamesOf(listed)],
+            Notes = [counts.Length > 0 ? $"{DescribeCount(entries)}: {counts}" : DescribeCount(entries), .. NamesOf(listed)],
             State = byState.Keys.ToArray() is [YearState.Done or YearState.NotInUse] ? entries[0].State : null,
             IsLate = entries.Any(IsLate),
-            Address = Addresses.With("/year", ("unit", $"{unit}"), ("year", $"{scope.Year}"), ("line", line.Key)),
+            Address = Addresses.WithQuery("/year", ("unit", $"{unit}"), ("year", $"{scope.Year}"), ("line", line.Key)),
         };
     }
 
-    private string HowMany(IReadOnlyList<YearEntry> entries)
+    private string DescribeCount(IReadOnlyList<YearEntry> entries)
     {
         var (vi, en) = entries switch
         {
@@ -100,7 +100,7 @@ internal sealed class YearRows(YearScope scope)
     /// <param name="title">null inside a line, where the row's title is the name of its member or organisation</param>
     private YearRow RowOf(YearLine line, YearEntry entry, string? title)
     {
-        var name = entry is { Person: { } person, Name: { } own } ? NameOf(person, own) : entry.Name;
+        var name = entry is { Person: { } person, Name: { } personName } ? NameOf(person, personName) : entry.Name;
         var place = Context.OrganisationName(entry.Place);
         var start = entry.Address is null ? StartAddressOf(line, entry) : null;
         string?[] notes =
@@ -114,7 +114,7 @@ internal sealed class YearRows(YearScope scope)
         return new(title ?? name ?? place)
         {
             Day = entry.HasDay ? entry.Due : null,
-            Notes = [.. Joined(notes), .. NamesOf(entry.Members ?? [])],
+            Notes = [.. JoinNotes(notes), .. NamesOf(entry.Members ?? [])],
             State = entry.State,
             IsLate = IsLate(entry),
             Address = entry.Address ?? CaseAddressOf(line, entry) ?? start,
@@ -122,7 +122,7 @@ internal sealed class YearRows(YearScope scope)
         };
     }
 
-    private static string[] Joined(string?[] notes) =>
+    private static string[] JoinNotes(string?[] notes) =>
         string.Join(" · ", notes.OfType<string>()) is { Length: > 0 } joined ? [joined] : [];
 
     private string NameOf(PersonId person, string name)
@@ -133,13 +133,13 @@ internal sealed class YearRows(YearScope scope)
 
     private IEnumerable<string> NamesOf(IReadOnlyList<ExpectedMember> members)
     {
-        const int Most = 8;
-        foreach (var member in members.Take(Most))
+        const int MaxNames = 8;
+        foreach (var member in members.Take(MaxNames))
         {
             var values = member.Values.Select(value => $"{Context.Say(value.Label).LowerFirst()} {value.Value}");
             yield return string.Join(", ", values.Prepend(NameOf(member.Person, member.Name)));
         }
-        if (members.Count - Most is > 0 and var more)
+        if (members.Count - MaxNames is > 0 and var more)
             yield return Context.Say($"và {Context.Number(more)} đảng viên khác", $"and {Context.Number(more)} more");
     }
 
@@ -177,7 +177,7 @@ internal sealed class YearRows(YearScope scope)
         {
             [] => null,
             [{ Id: { } id }] => $"/cases/{id}",
-            _ => Addresses.With(
+            _ => Addresses.WithQuery(
                 "/cases",
                 ("procedure", line.Definition!.Id),
                 ("organisation", $"{entry.Place}"),
@@ -196,7 +196,7 @@ internal sealed class YearRows(YearScope scope)
         if (entry.Members is [] || !MayStart(definition))
             return null;
         var subject = entry.Person is { } person ? ("member", $"{person}") : ("organisation", $"{entry.Place}");
-        return Addresses.With($"/cases/start/{definition.Id}", subject, ("period", line.Period?.Id));
+        return Addresses.WithQuery($"/cases/start/{definition.Id}", subject, ("period", line.Period?.Id));
 
         bool MayStart(Definition procedure) => StartPermissions.OrganisationsFor(procedure, Context, entry.Place).Any();
     }

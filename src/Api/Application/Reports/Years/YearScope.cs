@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Reports.Years;
 internal sealed class YearScope(OrganisationId unit, int year, ViewContext context, Facts facts, FactLoader loader)
 {
     /// <summary>Above this many organisations, only counts are shown, and the members are not read cell by cell.</summary>
-    private const int MostInDetail = 150;
+    private const int MaxUnitsInDetail = 150;
 
     /// <summary>
     /// The current year also looks this far back and ahead, so that nothing is missed around the new year.
@@ -33,7 +33,7 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
     /// <summary>The unit and the organisations below it.</summary>
     public HashSet<OrganisationId> Within { get; } = [.. context.Organisations.WithinAt(unit, context.Today)];
 
-    public bool IsWide => Within.Count > MostInDetail;
+    public bool IsWide => Within.Count > MaxUnitsInDetail;
 
     public DateOnly From =>
         IsCurrent && Today.Month <= MonthsAround ? MonthOf(Today).AddMonths(-MonthsAround) : new(year, 1, 1);

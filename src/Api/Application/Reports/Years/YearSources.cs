@@ -61,7 +61,7 @@ public sealed class YearSources(
         var lines = new List<YearLine>();
         foreach (var procedure in recurring)
         {
-            var lacksDay = await LacksDayAsync(procedure, scope, cancel);
+            var lacksDay = await FindUnitsWithoutDayAsync(procedure, scope, cancel);
             lines.AddRange((await procedure.LinesAsync(lacksDay)).Select(line => WithAnnouncedDays(line, announced)));
         }
         foreach (var definition in daily)
@@ -73,10 +73,10 @@ public sealed class YearSources(
         var terms = await records.RecordsAsync(RecordKinds.Congress, scope.Within, cancel);
         lines.AddRange(congresses.SelectMany(definition => DatedLines.ListForTerms(definition, terms, scope)));
         var shown = recurring.Select(procedure => procedure.Definition).Concat(daily).Concat(congresses);
-        foreach (var others in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), alike => alike.Key))
+        foreach (var procedureCases in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), group => group.Key))
         {
             // The workflow of an answer is nested in another workflow, so find it through one of its cases.
-            if (referenceData.Current.Definitions.Find(others.Last().Version) is not { } definition)
+            if (referenceData.Current.Definitions.Find(procedureCases.Last().Version) is not { } definition)
                 continue;
             lines.AddRange(
                 definition.RequestRole == RequestRole.Asks
@@ -97,16 +97,16 @@ public sealed class YearSources(
     {
         var reader = scope.Context.Viewer.ForReads();
         var path = scope.Tree.PathAt(scope.Unit, scope.Today);
-        string[] ofPeriods = [.. recurring.Select(procedure => procedure.Definition.Id)];
-        string[] ofDays = [.. dated.Select(definition => definition.Id)];
+        string[] recurringIds = [.. recurring.Select(procedure => procedure.Definition.Id)];
+        string[] datedIds = [.. dated.Select(definition => definition.Id)];
         // a case can open long before its period
         var since = scope.From.AddYears(-1);
-        var found = await yearCases.ListAsync(reader, path, !scope.IsWide, [.. ofPeriods, .. ofDays], since, cancel);
+        var found = await yearCases.ListAsync(reader, path, !scope.IsWide, [.. recurringIds, .. datedIds], since, cancel);
         if (scope.IsWide)
         {
             var periods = recurring.SelectMany(procedure => procedure.Periods).Select(period => period.Id).Distinct();
-            found.AddRange(await yearCases.CountBelowAsync(reader, path, ofPeriods, [.. periods], cancel));
-            found.AddRange(await yearCases.OpenBelowAsync(reader, path, ofDays, cancel));
+            found.AddRange(await yearCases.CountBelowAsync(reader, path, recurringIds, [.. periods], cancel));
+            found.AddRange(await yearCases.OpenBelowAsync(reader, path, datedIds, cancel));
         }
         return found.ToLookup(row => row.Procedure);
     }
@@ -135,7 +135,7 @@ public sealed class YearSources(
         foreach (var (id, state) in states)
             if (
                 referenceData.Current.Definitions.Find(state.DefinitionVersion) is { } definition
-                && MeetingDays.Announced(state, definition) is { } day
+                && MeetingDays.AnnouncedDay(state, definition) is { } day
             )
                 days.Add(id, day);
         return days;
@@ -143,7 +143,7 @@ public sealed class YearSources(
 
     private static YearLine WithAnnouncedDays(YearLine line, Dictionary<CaseId, DateOnly> announced)
     {
-        YearEntry OnItsDay(YearEntry entry) =>
+        YearEntry WithAnnouncedDay(YearEntry entry) =>
             entry.Cases is [{ Id: { } id }] && announced.TryGetValue(id, out var day)
                 ? entry with
                 {
@@ -151,14 +151,14 @@ public sealed class YearSources(
                     HasDay = true,
                 }
                 : entry;
-        return line with { Entries = [.. line.Entries.Select(OnItsDay)] };
+        return line with { Entries = [.. line.Entries.Select(WithAnnouncedDay)] };
     }
 
     /// <summary>
     /// Finds the organisations that have not recorded their day. The engine plans with the rule's usual day for them,
     /// but the year does not show that guess.
     /// </summary>
-    private async Task<Func<OrganisationId, bool>> LacksDayAsync(
+    private async Task<Func<OrganisationId, bool>> FindUnitsWithoutDayAsync(
         RecurringLines procedure,
         YearScope scope,
         CancellationToken cancel
@@ -168,14 +168,14 @@ public sealed class YearSources(
         foreach (var (kind, value) in procedure.Planning)
         {
             scope.RecordsDay ??= referenceData.Current.Definitions.Published.FirstOrDefault(definition =>
-                Outlook.Records(definition, kind, value) && definition.Start.For.Contains(scope.TypeOf(scope.Unit))
+                Outlook.WritesRecordValue(definition, kind, value) && definition.Start.For.Contains(scope.TypeOf(scope.Unit))
             );
             var found = await records.RecordsAsync(kind, scope.Within, cancel);
             foreach (var place in scope.Within)
             {
-                ImmutableArray<RegisterRecord> own = [.. found[place]];
-                scope.Facts.Add(new RecordsFact(kind, null, place), own);
-                if (own is not [.., var latest] || Value.GetValue(latest.Data, value).IsEmpty)
+                ImmutableArray<RegisterRecord> unitRecords = [.. found[place]];
+                scope.Facts.Add(new RecordsFact(kind, null, place), unitRecords);
+                if (unitRecords is not [.., var latest] || Value.GetValue(latest.Data, value).IsEmpty)
                     lacking.Add(place);
             }
         }
@@ -212,11 +212,11 @@ public sealed class YearSources(
             FigurePeriod.HalfYear(scope.Year, 1),
             FigurePeriod.Year(scope.Year),
         ];
-        foreach (var period in periods.Where(period => ReportingUnits.Reports(scope.Unit, scope.Tree, period.Last)))
+        foreach (var period in periods.Where(period => ReportingUnits.IsReportingUnit(scope.Unit, scope.Tree, period.Last)))
         {
             if (period.Last < scope.From.AddDays(-1) || period.Last > scope.To)
                 continue;
-            var day = DueLocks.DayOf(scope.Unit, period, scope.Context);
+            var day = DueLocks.DueDateOf(scope.Unit, period, scope.Context);
             var isLocked = period.Last <= scope.Today && await locks.FindAsync(scope.Unit, period, cancel) is not null;
             var isMissed = !isLocked && day < scope.Today && FormPeriods.Due(scope.Today) != period;
             if (isMissed || !scope.Shows(day, isPending: false))

@@ -13,7 +13,7 @@ internal static class AffectedCaseViews
         var (state, definition) = (found.State, found.Definition);
         var step = definition.Nodes.GetValueOrDefault(finding.Of)?.Label
             ?? definition.Spans.FirstOrDefault(span => span.Id == finding.Of)?.Name;
-        var (kind, words) = finding is ReassessedDeadline deadline
+        var (kind, description) = finding is ReassessedDeadline deadline
             ? Describe(deadline, context.Today)
             : Describe((ReassessedVote)finding);
         return new(
@@ -24,7 +24,7 @@ internal static class AffectedCaseViews
             IsFinished: state.Status is not (CaseStatus.Running or CaseStatus.Suspended),
             context.Say(step ?? definition.Name),
             kind,
-            context.Say(words)
+            context.Say(description)
         );
     }
 
@@ -64,10 +64,10 @@ internal static class AffectedCaseViews
             (true, true) => new("Thành đủ số có mặt", "Would have had a quorum"),
         };
         var counted = vote.IsQuorum ? new Text("có mặt", "present") : new("tán thành", "for");
-        var words = new Text(
+        var description = new Text(
             $"{verdict.Vi}: ngày {vote.On.Print()} có {vote.Counted} {counted.Vi}, cần {vote.Needed} thay cho {vote.FormerNeeded}.",
             $"{verdict.En}: {vote.Counted} {counted.En} on {vote.On.Print()}, with {vote.Needed} needed instead of {vote.FormerNeeded}."
         );
-        return (isEnough ? AffectedCaseView.Passed : AffectedCaseView.NotPassed, words);
+        return (isEnough ? AffectedCaseView.Passed : AffectedCaseView.NotPassed, description);
     }
 }

@@ -52,15 +52,15 @@ public sealed class EarlierRegulations(
         bool isReady
     )
     {
-        if (!(await RegulationUploads.LockedAsync(transaction)).Contains(regulation))
+        if (!(await RegulationUploads.LockAndReadAllAsync(transaction)).Contains(regulation))
             return false;
         if (isReady)
         {
-            var own = new UploadedEdition(regulation.Edition, ReplacedBy(regulation));
+            var uploaded = new UploadedEdition(regulation.Edition, ReplacedBy(regulation));
             calls =
             [
                 .. calls,
-                await RegulationStore.PuttingInForceAsync(transaction, regulation.Id, own, by: default, clock.Now),
+                await RegulationStore.BuildPutInForceCallAsync(transaction, regulation.Id, uploaded, by: default, clock.Now),
             ];
         }
         await transaction.CommitAsync(calls);
@@ -90,19 +90,19 @@ public sealed class EarlierRegulations(
         using var file = new MemoryStream();
         try
         {
-            if (await files.OfRegisterAsync(id, cancel) is { } stored)
+            if (await files.FindRegisterFileAsync(id, cancel) is { } stored)
                 await files.CopyToAsync(stored, file, cancel);
         }
         catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
         {
-            return (RegulationStore.Refusing(id, StoredRegulation.Unreadable), false);
+            return (RegulationStore.BuildRefuseCalls(id, StoredRegulation.Unreadable), false);
         }
 
         var content = await reader.ReadAsync(file.ToArray(), cancel);
         if (!content.IsRefused)
-            return (RegulationStore.Finishing(id, content.Value), true);
+            return (RegulationStore.BuildFinishCalls(id, content.Value), true);
         if (content.Refusal == RegulationFiles.Secret)
-            return ([.. RegulationStore.Refusing(id, StoredRegulation.Secret), .. FileStore.Dropping(id)], false);
-        return (RegulationStore.Refusing(id, StoredRegulation.Unreadable), false);
+            return ([.. RegulationStore.BuildRefuseCalls(id, StoredRegulation.Secret), .. FileStore.BuildDeleteCalls(id)], false);
+        return (RegulationStore.BuildRefuseCalls(id, StoredRegulation.Unreadable), false);
     }
 }

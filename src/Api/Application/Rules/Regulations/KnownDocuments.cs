@@ -14,7 +14,7 @@ internal static class KnownDocuments
             .Select(value => value.Basis)
             .OfType<LegalBasis>()
             .ToArray();
-        var successors = cited.Select(basis => data.Rules.Regulations.Replacing(basis, today));
+        var successors = cited.Select(basis => data.Rules.Regulations.FindReplacement(basis, today));
         var replaced = UploadedEdition.List(data.Overrides).Select(history => history.Latest.Replaces);
         var editions = data
             .Regulations.Select(uploaded => uploaded.Edition)
@@ -33,7 +33,7 @@ internal static class KnownDocuments
     public static bool IsEditionOf(this ReferenceData data, StoredRegulation regulation, LegalBasis? basis) =>
         regulation.Name.Is(basis)
         || regulation.Replaces?.Is(basis) == true
-        || data.Rules.Regulations.After(basis).Any(regulation.Edition.Is);
+        || data.Rules.Regulations.SuccessorsOf(basis).Any(regulation.Edition.IsSameAs);
 
     public static StoredRegulation? TextOf(this ReferenceData data, LegalBasis? basis) =>
         data.Regulations.FirstOrDefault(uploaded => uploaded.Name.Is(basis));

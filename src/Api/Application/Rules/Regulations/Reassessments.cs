@@ -71,8 +71,8 @@ public sealed class Reassessments(
         Language language,
         CancellationToken cancel = default
     ) =>
-        await QuestionAsync(rule, regulation, cancel) is { } question
-            ? await ViewAsync(question, views.Context(viewer, language), MaxCasesOnPage, cancel)
+        await BuildQuestionAsync(rule, regulation, cancel) is { } question
+            ? await BuildViewAsync(question, views.Context(viewer, language), MaxCasesOnPage, cancel)
             : null;
 
     public async ValueTask<ExportTable?> OpenAsync(
@@ -82,7 +82,7 @@ public sealed class Reassessments(
         CancellationToken cancel
     )
     {
-        if (await QuestionAsync(filter["rule"], filter["regulation"], cancel) is not { } question)
+        if (await BuildQuestionAsync(filter["rule"], filter["regulation"], cancel) is not { } question)
             return null;
         var context = views.Context(viewer, language);
         var findings = FindingsAsync(question, await CandidatesAsync(question, viewer, cancel), context, cancel);
@@ -111,20 +111,20 @@ public sealed class Reassessments(
         Language language,
         CancellationToken cancel
     ) =>
-        ViewAsync(
+        BuildViewAsync(
             new(referenceData.Current.With(entry), [RuleOf(entry)], entry.From),
             views.Context(viewer, language),
             MaxCasesInPreview,
             cancel
         );
 
-    private async Task<Question?> QuestionAsync(string? rule, string? regulation, CancellationToken cancel)
+    private async Task<Question?> BuildQuestionAsync(string? rule, string? regulation, CancellationToken cancel)
     {
         var data = await referenceData.RefreshAsync(cancel);
         if (rule is not null && regulation is not null)
             QueryValues.Refuse("regulation");
         if (rule is not null)
-            return data.Rules.Knows(rule) ? new(data, [rule], ReferenceData.UnknownFounding) : null;
+            return data.Rules.IsKnown(rule) ? new(data, [rule], ReferenceData.UnknownFounding) : null;
         if (data.Regulations.FirstOrDefault(uploaded => uploaded.Id == regulation) is not { } text)
             return null;
         var citing = data.Overrides.Entries.Where(entry =>
@@ -133,7 +133,7 @@ public sealed class Reassessments(
         return new(data, [.. citing.Select(RuleOf)], text.Edition.FirstDay);
     }
 
-    private async Task<ReassessmentView> ViewAsync(
+    private async Task<ReassessmentView> BuildViewAsync(
         Question question,
         ViewContext context,
         int maxCases,
@@ -192,5 +192,5 @@ public sealed class Reassessments(
             yield return AffectedCaseViews.Build(found, finding, context);
     }
 
-    private static string RuleOf(OverrideEntry entry) => OverrideKinds.Find(entry.Kind)!.CountsBy(entry.Key)!;
+    private static string RuleOf(OverrideEntry entry) => OverrideKinds.Find(entry.Kind)!.DeadlineRuleOf(entry.Key)!;
 }

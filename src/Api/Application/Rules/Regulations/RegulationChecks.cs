@@ -22,7 +22,7 @@ public sealed class RegulationChecks(
 )
 {
     /// <summary>A value that cites no text is listed only if a clause has this share of its words.</summary>
-    private const double LeastCoverageOfAssumed = 0.75;
+    private const double MinCoverageOfAssumed = 0.75;
 
     /// <param name="chosen">passages that a person has chosen, by item</param>
     /// <returns>null if no such text is ready</returns>
@@ -36,13 +36,13 @@ public sealed class RegulationChecks(
         var regulation = data.Regulations.FirstOrDefault(uploaded => uploaded.Id == id);
         if (regulation is null || await texts.FindAsync(regulation, cancel) is not { } text)
             return null;
-        var kept = await regulations.KeptAsync(id, cancel);
+        var kept = await regulations.ListKeptValuesAsync(id, cancel);
         var values = new List<CheckedValue>();
         foreach (var value in ValuesOf(regulation, data))
         {
             var procedures = await uses.ListAsync(value.Thing.Kind, value.Thing.Key, cancel);
             var isDecided = value.Held.Entry is not null && regulation.Name.Is(value.Held.Basis);
-            int? pinned = isDecided && text.Cited(value.Sought.Citation) is [var cited] ? cited : null;
+            int? pinned = isDecided && text.FindCited(value.Sought.Citation) is [var cited] ? cited : null;
             int? passage =
                 chosen.TryGetValue(value.Item, out var index) && index >= 0 && index < text.Clauses.Length
                     ? index
@@ -61,17 +61,17 @@ public sealed class RegulationChecks(
                 }
             );
         }
-        return new(regulation, text, Matched(text, values));
+        return new(regulation, text, MatchPassages(text, values));
     }
 
-    private static ImmutableArray<CheckedValue> Matched(RegulationText text, List<CheckedValue> values)
+    private static ImmutableArray<CheckedValue> MatchPassages(RegulationText text, List<CheckedValue> values)
     {
         var concerned = values
-            .Where(Cites)
+            .Where(HasBasis)
             .SelectMany(value => value.Procedures)
             .Select(procedure => procedure.Id)
             .ToHashSet();
-        var likely = values.FindAll(value => Cites(value) || IsLikelyAssumed(value));
+        var likely = values.FindAll(value => HasBasis(value) || IsLikelyAssumed(value));
         var matches = PassageMatcher.Match(text, likely.ConvertAll(value => value.Sought));
         // A value that cites no text is matched only by its words, so its match is always doubtful.
         return
@@ -79,19 +79,19 @@ public sealed class RegulationChecks(
             .. likely.Zip(matches, (value, match) =>
                 value with
                 {
-                    Match = Cites(value) ? match : match with { Result = MatchResult.NotFound },
+                    Match = HasBasis(value) ? match : match with { Result = MatchResult.NotFound },
                 }
             ),
         ];
 
-        static bool Cites(CheckedValue value) => value.Held.Basis is not null;
+        static bool HasBasis(CheckedValue value) => value.Held.Basis is not null;
 
         bool IsLikelyAssumed(CheckedValue value) =>
             (concerned.Count == 0 || value.Procedures.Any(procedure => concerned.Contains(procedure.Id)))
-            && !IsInternalTime(value)
+            && !IsInternalDeadline(value)
             && PassageMatcher.Match(text, [value.Sought with { Chosen = null }])
-                is [{ Stated: { } stated, Coverage: >= LeastCoverageOfAssumed }]
-            && stated.Quantity.IsLike(value.Sought.Quantity!);
+                is [{ Stated: { } stated, Coverage: >= MinCoverageOfAssumed }]
+            && stated.Quantity.HasSameScale(value.Sought.Quantity!);
     }
 
     /// <summary>The values that cite an edition of the regulation, and the numbers that cite nothing.</summary>
@@ -100,11 +100,11 @@ public sealed class RegulationChecks(
         var firstDay = regulation.Edition.FirstDay;
         foreach (var item in data.ContextOn(firstDay).All(OverrideKinds.Find(OverrideKinds.Rule)!))
         {
-            var held = item.Shown(firstDay);
+            var held = item.PeriodToShow(firstDay);
             var from = held.From > firstDay ? held.From.Value : firstDay;
             // a province's own value has the key "id@province"
             var province = item.Key.Split('@').ElementAtOrDefault(1);
-            if (!held.Covers(from) || !data.Rules.TryAt(item.Kind.CountsBy(item.Key)!, from, out var rule, province))
+            if (!held.Covers(from) || !data.Rules.TryAt(item.Kind.DeadlineRuleOf(item.Key)!, from, out var rule, province))
                 continue;
             var quantity = RuleQuantities.Read(rule);
             if (data.IsEditionOf(regulation, held.Basis) || (held.Basis is null && quantity is not null))
@@ -126,7 +126,7 @@ public sealed class RegulationChecks(
             return value.Sought;
         if (
             value.Held is { Entry: not null, State: Confidence.Confirmed }
-            && earlier.Cited(value.Sought.Citation) is [var pinned]
+            && earlier.FindCited(value.Sought.Citation) is [var pinned]
         )
             return value.Sought with { Earlier = earlier.Clauses[pinned], IsPinned = true };
         return
@@ -148,7 +148,7 @@ public sealed class RegulationChecks(
         return value.Thing.On(dayBefore) is { Entry: not null, Basis: { } basis } held
             && UploadedEdition
                 .List(data.Overrides)
-                .Any(own => own.Key == regulation.Id && own.WasCalled(Generation.FromBasis(basis)))
+                .Any(history => history.Key == regulation.Id && history.HasOrHadNumberAndDateOf(Generation.FromBasis(basis)))
             && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 
@@ -167,7 +167,7 @@ public sealed class RegulationChecks(
             : CheckedValue.Changed;
     }
 
-    private static bool IsInternalTime(CheckedValue value) =>
+    private static bool IsInternalDeadline(CheckedValue value) =>
         value.Rule.Content is DurationRule
         && !value.Procedures.Any(procedure =>
             procedure.HumanSteps.Any(step =>

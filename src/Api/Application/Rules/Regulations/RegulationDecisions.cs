@@ -26,7 +26,7 @@ public sealed class RegulationDecisions(
     CaseClock clock
 )
 {
-    private static readonly AuditAct LeftAsItWas = new("value-kept", (row, _) =>
+    private static readonly AuditAct ValueKept = new("value-kept", (row, _) =>
         new(
             $"Đã đối chiếu với {row.OtherName}, giữ nguyên: {row.Detail}",
             $"Compared with {row.OtherName} and kept: {row.Detail}"
@@ -44,20 +44,20 @@ public sealed class RegulationDecisions(
         "Đề nghị chọn confirm, take hoặc keep.",
         "Choose confirm, take or keep."
     );
-    private static readonly Refusal KeptWithOthers = Invalid(
+    private static readonly Refusal KeepOneAtATime = Invalid(
         "Giữ nguyên thì gửi riêng từng giá trị.",
         "Keep one value at a time."
     );
     private static readonly Refusal NoPassage = Invalid("Đề nghị chọn đoạn văn bản trước.", "Choose a passage first.");
-    private static readonly Refusal Unconfirmed = Invalid(
+    private static readonly Refusal PassageDiffers = Invalid(
         "Đoạn này ghi con số khác. Đề nghị dùng số của văn bản, chọn đoạn khác, hoặc giữ nguyên.",
         "This passage gives another number. Use it, choose another passage, or keep the value."
     );
-    private static readonly Refusal Unfit = Invalid(
+    private static readonly Refusal UnusableQuantity = Invalid(
         "Không tự đổi được theo con số này. Đề nghị chọn “Tự nhập giá trị”.",
         "This number cannot be used as it is. Choose “Enter a value”."
     );
-    private static readonly Refusal UnfitClause = Invalid(
+    private static readonly Refusal InvalidClause = Invalid(
         $"Điều, khoản ghi trên một dòng, tối đa {RuleReviews.MaxArticleLength} ký tự.",
         $"Enter the clause on one line, with at most {RuleReviews.MaxArticleLength} characters."
     );
@@ -95,7 +95,7 @@ public sealed class RegulationDecisions(
             if (decision.Decision == ValueDecision.Keep)
                 return decisions.Length == 1
                     ? await KeepAsync(viewer, check.Regulation, value, cancel)
-                    : KeptWithOthers;
+                    : KeepOneAtATime;
             var entryResult = EntryOf(viewer, check, value, decision);
             if (entryResult.IsRefused)
                 return entryResult.Refusal;
@@ -103,7 +103,7 @@ public sealed class RegulationDecisions(
             if (!IsStored(entry, value.Held))
                 entries.Add(entry with { Number = entry.Number + entries.Count });
         }
-        return entries.Count == 0 ? null : await overrides.AddAsync(viewer, entries, seen: null, cancel);
+        return entries.Count == 0 ? null : await overrides.AddAsync(viewer, entries, lastSeenEntry: null, cancel);
     }
 
     /// <summary>The override that a decision would store.</summary>
@@ -119,18 +119,18 @@ public sealed class RegulationDecisions(
         if (value.Passage is null)
             return NoPassage;
         var stated = QuantityOf(check.Text, value, decision.Quantity)?.Quantity;
-        var differs = stated is not null && value.Sought.Quantity?.Means(stated) == false;
+        var differs = stated is not null && value.Sought.Quantity?.IsEquivalentTo(stated) == false;
         if (decision.Decision == ValueDecision.Confirm && differs)
-            return Unconfirmed;
+            return PassageDiffers;
         if (decision.Decision == ValueDecision.Take && (stated is null || value.Sought.Quantity is null))
-            return Unfit;
+            return UnusableQuantity;
         if ((differs ? ContentWith(stated!, value) : value.Held.Content) is not { } content)
-            return Unfit;
+            return UnusableQuantity;
 
         // the label of a passage is only a guess, so it is stored only if the person sends it
         var article = decision.Clause is { } typed ? Spelling.Normalize(typed).TrimOrNull() : check.ArticleOf(value);
         if (article is not null && (article.Length > RuleReviews.MaxArticleLength || article.Any(char.IsControl)))
-            return UnfitClause;
+            return InvalidClause;
         var basis = check.Regulation.Edition.AsBasis(article);
         var change = differs ? $"đổi {value.Sought.Quantity!.Words.Vi} thành {stated!.Words.Vi}" : "giá trị không đổi";
         var number = referenceData.Current.Overrides.Last + 1;
@@ -166,12 +166,12 @@ public sealed class RegulationDecisions(
     {
         var (kind, key, current) = (value.Thing.Kind, value.Thing.Key, value.Held.Content);
         var context = referenceData.Current.ContextOn(clock.Today);
-        var typed = kind.Fill(key, current, context);
+        var typed = kind.BuildInitialValues(key, current, context);
         if (!RuleQuantities.TrySet(typed, value.Rule, stated))
             return null;
         RuleQuantities.Reword(typed, value.Rule, stated);
         var form = StandaloneForm.Read(
-            kind.Form(key, current, context),
+            kind.BuildForm(key, current, context),
             JsonSerializer.SerializeToElement(typed),
             clock.Today
         );
@@ -205,15 +205,15 @@ public sealed class RegulationDecisions(
         return await database.RunAsync<Refusal?>(
             async transaction =>
             {
-                var logging = await AuditLog.AddingAsync(
+                var auditCall = await AuditLog.BuildAddCallsAsync(
                     transaction,
                     clock.Now,
                     viewer.Person,
                     viewer.Name,
-                    LeftAsItWas,
+                    ValueKept,
                     entry
                 );
-                await transaction.CommitAsync([RegulationStore.Keeping(regulation.Id, value.Item), logging]);
+                await transaction.CommitAsync([RegulationStore.BuildKeepValueCall(regulation.Id, value.Item), auditCall]);
                 return null;
             },
             alone: true,

@@ -15,41 +15,41 @@ public sealed class RegulationFiles(UploadParser parser)
     private const string Pdf = "application/pdf";
 
     /// <summary>A Vietnamese line of this length has a letter that no other language has.</summary>
-    private const int LongLine = 60;
+    private const int MinLettersOfLongLine = 60;
     private const double MaxShareOfForeignLines = 0.2;
 
     internal static readonly Refusal Secret = SecrecyMarks.RefusalAt("file");
 
-    private static readonly Refusal WrongType = Refused(
+    private static readonly Refusal WrongType = InvalidFile(
         "Chỉ nhận tệp PDF hoặc Word (.docx) không có mật khẩu. Với tệp .doc, đề nghị mở bằng Word và lưu thành .docx.",
         "Only PDF and Word (.docx) files without a password are accepted. Save a .doc file as .docx in Word."
     );
-    private static readonly Refusal NoText = Refused(
+    private static readonly Refusal NoText = InvalidFile(
         "Tệp này hầu như không có chữ để đọc, có thể là bản quét. Đề nghị gửi bản Word hoặc PDF chọn được chữ.",
         "This file has almost no text, and may be a scan. Upload a Word or PDF file in which text can be selected."
     );
-    private static readonly Refusal Damaged = Refused(
+    private static readonly Refusal Damaged = InvalidFile(
         "Không đọc được tệp này: có thể tệp bị hỏng. Đề nghị tải lên bản khác.",
         "This file cannot be read. It may be damaged. Upload another copy."
     );
-    private static readonly Refusal TooLong = Refused(
+    private static readonly Refusal TooLong = InvalidFile(
         $"Chỉ nhận văn bản đến {TextPage.MaxPages} trang.",
         $"A text cannot have more than {TextPage.MaxPages} pages."
     );
 
-    private static readonly Refusal OverLimit = Refused(
+    private static readonly Refusal OverLimit = InvalidFile(
         "Không đọc hết được tệp này vì tệp quá lớn hoặc quá phức tạp. Đề nghị bỏ phụ lục, hình ảnh rồi tải lên lại.",
         "This file is too large or too complex to read. Remove its annexes and pictures, and upload it again."
     );
-    private static readonly Refusal HasPassword = Refused(
+    private static readonly Refusal HasPassword = InvalidFile(
         "Tệp này có mật khẩu. Đề nghị tải lên bản không có mật khẩu.",
         "This file is protected by a password. Upload a copy without one."
     );
-    private static readonly Refusal HoldsOtherFile = Refused(
+    private static readonly Refusal HoldsOtherFile = InvalidFile(
         "Một phần nội dung nằm trong tệp khác được chèn vào. Đề nghị mở bằng Word, lưu lại rồi tải lên.",
         "Part of this text is in an inserted file. Open it in Word, save it, and upload it again."
     );
-    private static readonly Refusal NotVietnamese = Refused(
+    private static readonly Refusal NotVietnamese = InvalidFile(
         "Chữ trong tệp không đọc ra tiếng Việt có dấu, có thể do phông chữ cũ. Đề nghị gửi bản Word hoặc bản Unicode.",
         "This text does not read as Vietnamese, perhaps because of an old font. Upload a Word or Unicode copy."
     );
@@ -79,11 +79,11 @@ public sealed class RegulationFiles(UploadParser parser)
     internal static bool IsVietnamese(IEnumerable<TextPage> pages)
     {
         string[] lines = [.. pages.SelectMany(page => page.Lines).Select(line => Spelling.Normalize(line.Text))];
-        var longLines = Array.FindAll(lines, line => line.Count(char.IsLetter) >= LongLine);
-        var foreign = longLines.Count(line => !HasOwnLetter(line));
-        return lines.Any(HasOwnLetter) && foreign <= MaxShareOfForeignLines * longLines.Length;
+        var longLines = Array.FindAll(lines, line => line.Count(char.IsLetter) >= MinLettersOfLongLine);
+        var foreign = longLines.Count(line => !HasVietnameseLetter(line));
+        return lines.Any(HasVietnameseLetter) && foreign <= MaxShareOfForeignLines * longLines.Length;
 
-        static bool HasOwnLetter(string line) => line.AsSpan().ContainsAnyInRange('Ạ', 'ỹ');
+        static bool HasVietnameseLetter(string line) => line.AsSpan().ContainsAnyInRange('Ạ', 'ỹ');
     }
 
     private static Refusal RefusalOf(TextFault fault) =>
@@ -96,5 +96,5 @@ public sealed class RegulationFiles(UploadParser parser)
             TextFault.HoldsOtherFile => HoldsOtherFile,
         };
 
-    private static Refusal Refused(string vi, string en) => Refusal.Invalid("file", vi, en);
+    private static Refusal InvalidFile(string vi, string en) => Refusal.Invalid("file", vi, en);
 }

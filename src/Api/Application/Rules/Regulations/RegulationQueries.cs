@@ -93,24 +93,24 @@ public sealed class RegulationQueries(
             && !CitedPaths.Parse(view.ProposedClause).Any(text.Clauses[picked].IsWithin)
         )
             view = view with { ProposedClause = view.Clause };
-        var open = new OpenValueView(
+        var openView = new OpenValueView(
             view,
             [],
             Quantity: null,
             [.. others.Select(other => ClauseViews.Build(text, other, isMain: false))]
         );
         if (value.Passage is not { } passage)
-            return open;
+            return openView;
 
-        var differs = stated is not null && value.Sought.Quantity?.Means(stated.Quantity) == false;
-        open = open with
+        var differs = stated is not null && value.Sought.Quantity?.IsEquivalentTo(stated.Quantity) == false;
+        openView = openView with
         {
             Clauses = ClauseViews.Build(text, [passage], neighbours: 1),
             Quantity = stated is null ? null : text.Quantities[passage].IndexOf(stated),
             CanConfirm = !differs,
         };
         if (view.HasPassageChanged == true)
-            open = open with
+            openView = openView with
             {
                 Earlier = value.Held.Basis!.Citation,
                 Changes = ClauseViews.Changes(value.Sought.Earlier!, text.Clauses[passage]),
@@ -120,8 +120,8 @@ public sealed class RegulationQueries(
             || decisions.EntryOf(viewer, check, value, choice with { Decision = ValueDecision.Take }).Value
                 is not { } entry
         )
-            return open;
-        return open with
+            return openView;
+        return openView with
         {
             Preview = await previews.PreviewAsync(viewer, entry, language, cancel),
             Reassessed = await reassessments.PreviewAsync(viewer, entry, language, cancel),
@@ -153,7 +153,7 @@ public sealed class RegulationQueries(
             BeginsEarly = value.BeginsEarly,
             Decision = value.Decision,
             Procedures = [.. value.Procedures.Select(procedure => context.Say(procedure.Name))],
-            IsInUse = context.InUse.AnyWithin(
+            IsInUse = context.InUse.IsAnyInUseWithin(
                 used => value.Procedures.Any(procedure => procedure.Id == used.Id),
                 context.Organisations.Root,
                 context.Today

@@ -34,7 +34,7 @@ public sealed class RegulationTexts(RegulationStore regulations, ReferenceDataCa
             || await FindAsync(referenceData.Current.TextOf(value.Basis), cancel) is not { } text
         )
             return null;
-        var cited = text.Cited(value.Basis!.Article);
+        var cited = text.FindCited(value.Basis!.Article);
         var withParts = Enumerable
             .Range(0, text.Clauses.Length)
             .Where(index => cited.Contains(index) || text.Above(index).Any(cited.Contains));

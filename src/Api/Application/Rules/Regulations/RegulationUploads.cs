@@ -49,7 +49,7 @@ public sealed class RegulationUploads(
         ConcernsAllCommittees = true,
     };
 
-    private static readonly Refusal AlreadyThere = Refusal.Invalid(
+    private static readonly Refusal AlreadyUploaded = Refusal.Invalid(
         "number",
         "Văn bản này đã được tải lên. Muốn thay tệp, đề nghị gỡ bản cũ trước.",
         "This regulation has already been uploaded. To replace its file, remove it first."
@@ -64,7 +64,7 @@ public sealed class RegulationUploads(
         [.. (await regulations.AllAsync(cancel)).Select(RegulationView.From)];
 
     /// <summary>The documents that a new text may replace.</summary>
-    public IReadOnlyList<LegalBasis> Replaceable() => KnownDocuments.All(referenceData.Current, clock.Today);
+    public IReadOnlyList<LegalBasis> ReplaceableDocuments() => KnownDocuments.All(referenceData.Current, clock.Today);
 
     /// <summary>Stores a text with its clauses. Nothing is stored before the whole file has been read.</summary>
     public async Task<Result<RegulationView>> AddAsync(
@@ -79,7 +79,7 @@ public sealed class RegulationUploads(
         var errors = new FieldErrors();
         if (Read(request, errors) is not { } described)
             return errors.ToRefusal()!;
-        if (await BytesOfAsync(content, cancel) is not { } bytes)
+        if (await ReadBytesAsync(content, cancel) is not { } bytes)
             return Refusals.TooLarge(files.MaxBytes);
         var text = await reader.ReadAsync(bytes, cancel);
         if (text.IsRefused)
@@ -130,7 +130,7 @@ public sealed class RegulationUploads(
     {
         var data = await referenceData.RefreshAsync(cancel);
         return viewer.MayEditRules() && data.Regulations.Any(uploaded => uploaded.Id == id)
-            ? await storedFiles.OfRegisterAsync(id, cancel)
+            ? await storedFiles.FindRegisterFileAsync(id, cancel)
             : null;
     }
 
@@ -144,12 +144,12 @@ public sealed class RegulationUploads(
         await database.RunAsync(
             async transaction =>
             {
-                var logging = await LoggingAsync(transaction, viewer, Removed, regulation);
+                var auditCall = await BuildAuditCallAsync(transaction, viewer, Removed, regulation);
                 await transaction.CommitAsync([
-                    logging,
-                    await RegulationStore.PuttingInForceAsync(transaction, id, edition: null, viewer.Person, clock.Now),
-                    .. RegulationStore.Removing(id),
-                    .. FileStore.Dropping(id),
+                    auditCall,
+                    await RegulationStore.BuildPutInForceCallAsync(transaction, id, edition: null, viewer.Person, clock.Now),
+                    .. RegulationStore.BuildRemoveCalls(id),
+                    .. FileStore.BuildDeleteCalls(id),
                 ]);
                 return true;
             },
@@ -168,16 +168,16 @@ public sealed class RegulationUploads(
         RegulationContent content
     )
     {
-        var others = await LockedAsync(transaction);
+        var others = await LockAndReadAllAsync(transaction);
         if (others.Exists(other => other.Name.Is(regulation.Edition.Number, regulation.Edition.Date)))
-            return AlreadyThere;
+            return AlreadyUploaded;
         if (others.Count >= MaxTexts)
             return TooMany;
         await transaction.CommitAsync([
-            RegulationStore.Adding(regulation),
-            .. RegulationStore.Finishing(regulation.Id, content),
-            await RegulationStore.PuttingInForceAsync(transaction, regulation.Id, described, viewer.Person, clock.Now),
-            await LoggingAsync(transaction, viewer, Uploaded, regulation),
+            RegulationStore.BuildAddCall(regulation),
+            .. RegulationStore.BuildFinishCalls(regulation.Id, content),
+            await RegulationStore.BuildPutInForceCallAsync(transaction, regulation.Id, described, viewer.Person, clock.Now),
+            await BuildAuditCallAsync(transaction, viewer, Uploaded, regulation),
         ]);
         return null;
     }
@@ -189,35 +189,35 @@ public sealed class RegulationUploads(
         RegulationRequest request
     )
     {
-        var all = await LockedAsync(transaction);
+        var all = await LockAndReadAllAsync(transaction);
         if (all.Find(stored => stored.Id == id) is not { State: StoredRegulation.Ready } before)
             return Refusals.NotFound;
         var errors = new FieldErrors();
-        if (Read(Completed(request, before), errors) is not { } described)
+        if (Read(FillMissingFields(request, before), errors) is not { } described)
             return errors.ToRefusal();
         var after = RowOf(id, described);
         if (all.Exists(other => other.Id != id && other.Name.Is(after.Edition.Number, after.Edition.Date)))
-            return AlreadyThere;
+            return AlreadyUploaded;
         if ((after.Edition, after.Replaces) == (before.Edition, before.Replaces))
             return null;
         await transaction.CommitAsync([
-            .. RegulationStore.Correcting(after),
-            await RegulationStore.PuttingInForceAsync(transaction, id, described, viewer.Person, clock.Now),
-            await LoggingAsync(transaction, viewer, Corrected, after, $"{Describe(before)} → {Describe(after)}"),
+            .. RegulationStore.BuildCorrectCalls(after),
+            await RegulationStore.BuildPutInForceCallAsync(transaction, id, described, viewer.Person, clock.Now),
+            await BuildAuditCallAsync(transaction, viewer, Corrected, after, $"{Describe(before)} → {Describe(after)}"),
         ]);
         return null;
     }
 
     /// <summary>Makes other writers wait, and reads all texts.</summary>
-    internal static async Task<List<StoredRegulation>> LockedAsync(ITransaction transaction)
+    internal static async Task<List<StoredRegulation>> LockAndReadAllAsync(ITransaction transaction)
     {
         await AuditLog.LockAsync(transaction);
         var all = new List<StoredRegulation>();
-        await transaction.ReadAsync(RegulationStore.Reading(all.Add));
+        await transaction.ReadAsync(RegulationStore.BuildReadAllQuery(all.Add));
         return all;
     }
 
-    private static RegulationRequest Completed(RegulationRequest request, StoredRegulation stored) =>
+    private static RegulationRequest FillMissingFields(RegulationRequest request, StoredRegulation stored) =>
         new(
             request.Number ?? stored.Edition.Number,
             request.Date ?? stored.Edition.Date.ToIso(),
@@ -237,7 +237,7 @@ public sealed class RegulationUploads(
         return $"{edition.AsBasis(null).InFull}, hiệu lực từ {edition.FirstDay.Print()}{replaces}";
     }
 
-    private Task<Call> LoggingAsync(
+    private Task<Call> BuildAuditCallAsync(
         ITransaction transaction,
         Viewer viewer,
         AuditAct act,
@@ -246,11 +246,11 @@ public sealed class RegulationUploads(
     )
     {
         var entry = new AuditLogEntry(Other: $"{regulation.Name}", Detail: change);
-        return AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
+        return AuditLog.BuildAddCallsAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
     }
 
     /// <returns>null if the file is too large</returns>
-    private async Task<byte[]?> BytesOfAsync(Stream content, CancellationToken cancel)
+    private async Task<byte[]?> ReadBytesAsync(Stream content, CancellationToken cancel)
     {
         using var bytes = new MemoryStream();
         var buffer = new byte[64 * 1024];
@@ -261,15 +261,15 @@ public sealed class RegulationUploads(
 
     private UploadedEdition? Read(RegulationRequest request, FieldErrors errors)
     {
-        var known = Replaceable();
-        var number = Required(
+        var known = ReplaceableDocuments();
+        var number = ReadRequired(
             "number",
             request.Number,
             "Đề nghị ghi số văn bản, ví dụ 208-QĐ/TW.",
             "Enter its number, such as 208-QĐ/TW."
         );
-        var date = Day("date", request.Date);
-        var firstDay = Day("firstDay", request.FirstDay);
+        var date = ReadDate("date", request.Date);
+        var firstDay = ReadDate("firstDay", request.FirstDay);
         if (date > clock.Today)
             errors.Add("date", "Ngày văn bản ở sau hôm nay.", "The document date cannot be in the future.");
         if (firstDay != default && firstDay < date)
@@ -280,7 +280,7 @@ public sealed class RegulationUploads(
             );
 
         var name = new DocumentName(number, date);
-        var itself = known.FirstOrDefault(name.Is);
+        var sameDocument = known.FirstOrDefault(name.Is);
         var replaced = known.FirstOrDefault(basis => $"{DocumentName.From(basis)}" == request.Replaces);
         if (replaced is null && !string.IsNullOrWhiteSpace(request.Replaces))
             errors.Add("replaces", "Đề nghị chọn một văn bản trong danh sách.", "Choose a document from the list.");
@@ -291,25 +291,25 @@ public sealed class RegulationUploads(
                 "The replaced document must be older than this one."
             );
 
-        var model = itself ?? replaced;
-        var type = Required(
+        var defaults = sameDocument ?? replaced;
+        var type = ReadRequired(
             "type",
-            request.Type.TrimOrNull() ?? model?.Type,
+            request.Type.TrimOrNull() ?? defaults?.Type,
             "Đề nghị ghi loại văn bản, ví dụ Quy định.",
             "Enter the document type, such as Quy định."
         );
-        var issuer = Required(
+        var issuer = ReadRequired(
             "issuer",
-            request.Issuer.TrimOrNull() ?? model?.Issuer,
+            request.Issuer.TrimOrNull() ?? defaults?.Issuer,
             "Đề nghị ghi cơ quan ban hành.",
             "Enter the issuer."
         );
         var replaces = replaced is null || name.Is(replaced) ? null : Generation.FromBasis(replaced);
         return errors.ToRefusal() is null
-            ? new(new(type, itself?.Number ?? number, date, issuer, firstDay), replaces)
+            ? new(new(type, sameDocument?.Number ?? number, date, issuer, firstDay), replaces)
             : null;
 
-        string Required(string field, string? typed, string vi, string en)
+        string ReadRequired(string field, string? typed, string vi, string en)
         {
             var text = Spelling.Normalize(typed ?? "").Trim();
             if (text.Length == 0 || text.Any(char.IsControl))
@@ -319,7 +319,7 @@ public sealed class RegulationUploads(
             return text;
         }
 
-        DateOnly Day(string field, string? typed)
+        DateOnly ReadDate(string field, string? typed)
         {
             if (
                 Dates.ParseIsoOrNull(typed) is { Year: > 1900 } day

@@ -20,15 +20,15 @@ internal static partial class UnusedLimits
         // A limit also counts as used if its match is doubtful but its quantity agrees with the value.
         var found = check.Values.Where(value =>
             value.Match.Result != MatchResult.NotFound
-            || value.Match.Stated is { } stated && value.Sought.Quantity?.Means(stated.Quantity) == true
+            || value.Match.Stated is { } stated && value.Sought.Quantity?.IsEquivalentTo(stated.Quantity) == true
         );
-        var used = found.Select(value => (value.Passage, value.Match.Stated)).ToHashSet();
+        var usedLimits = found.Select(value => (value.Passage, value.Match.Stated)).ToHashSet();
         return
         [
             .. from index in Enumerable.Range(0, check.Text.Clauses.Length)
             let clause = check.Text.Clauses[index]
             from stated in check.Text.Quantities[index]
-            where IsLimit(stated, clause.Text) && !used.Contains((index, stated))
+            where IsLimit(stated, clause.Text) && !usedLimits.Contains((index, stated))
             select new UnusedLimitView(
                 stated.Quantity.Words.In(language),
                 index,

@@ -107,9 +107,9 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
                     return PurposeMissing;
                 if (rowCount + heading.Length >= SheetWriter.MaxRows)
                     return TooManyLines;
-                sheet.Row(row);
+                sheet.WriteRow(row);
             }
-        var words = string.Join(
+        var auditDetail = string.Join(
             "; ",
             DescribeScope(export, Language.Vietnamese)
                 .Prepend(export.Title?.Vi)
@@ -122,7 +122,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
             viewer.Person,
             viewer.Name,
             Act,
-            new(Other: list.Name.Vi, Reason: purpose, Detail: words, People: export.IsOfPeople ? rowCount : null),
+            new(Other: list.Name.Vi, Reason: purpose, Detail: auditDetail, People: export.IsOfPeople ? rowCount : null),
             cancel
         );
         string?[] nameParts = [(export.Title ?? list.RowNoun).In(fileLanguage), export.Owner?.In(fileLanguage)];
@@ -136,7 +136,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
 
     /// <summary>Returns the list's owner and its filters, in words.</summary>
     public static IEnumerable<string> DescribeScope(ExportTable export, Language language) =>
-        export.Filters.Prepend(export.Owner).OfType<Text>().Select(words => words.In(language));
+        export.Filters.Prepend(export.Owner).OfType<Text>().Select(text => text.In(language));
 
     private static IEnumerable<string> HeadingLines(
         IListExport list,
@@ -147,8 +147,8 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     )
     {
         yield return TitleOf(list, export, language).ToUpperInvariant();
-        if (string.Join("; ", DescribeScope(export, language)) is { Length: > 0 } words)
-            yield return words;
+        if (string.Join("; ", DescribeScope(export, language)) is { Length: > 0 } scope)
+            yield return scope;
         if (export.Headline is { } headline)
             yield return headline;
         yield return language.Say($"Số liệu tính đến ngày {now.Day.Print()}", $"As of {now.Day.Print()}");
@@ -159,8 +159,8 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     }
 
     /// <summary>For the name of a file: "chi-bo-thon-2".</summary>
-    private static string Slug(string words) => NotInNames().Replace(TextFolding.Fold(words), "-").Trim('-');
+    private static string Slug(string text) => NonSlugCharacters().Replace(TextFolding.Fold(text), "-").Trim('-');
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
-    private static partial Regex NotInNames();
+    private static partial Regex NonSlugCharacters();
 }

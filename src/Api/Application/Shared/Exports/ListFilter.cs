@@ -17,7 +17,7 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
         .GroupBy(pair => pair.Key, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(group => group.Key, group => group.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
 
-    private readonly HashSet<string> asked = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> readNames = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
     /// If true, unknown parameters are refused. A page's URL also has parameters that are not filters, so those are
@@ -26,13 +26,13 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
     public bool IsFromApi { get; init; }
 
     /// <summary>The names that have been read so far.</summary>
-    internal IReadOnlyCollection<string> Asked => asked;
+    internal IReadOnlyCollection<string> ReadNames => readNames;
 
     public string? this[string name]
     {
         get
         {
-            asked.Add(name);
+            readNames.Add(name);
             return parameters.GetValueOrDefault(name);
         }
     }
@@ -57,7 +57,7 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
     /// <summary>Call it when the list has read all its parameters.</summary>
     public void RefuseUnknown()
     {
-        if (IsFromApi && parameters.Keys.FirstOrDefault(name => !asked.Contains(name)) is { } unknown)
+        if (IsFromApi && parameters.Keys.FirstOrDefault(name => !readNames.Contains(name)) is { } unknown)
             throw RefusedQueryException.UnknownParameter(unknown);
     }
 

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>
-/// Counts the distinct members whose data each person reads in a day, on pages or through the API. Every <see cref="PerEntry"/> members add
+/// Counts the distinct members whose data each person reads in a day, on pages or through the API. Every <see cref="MembersPerEntry"/> members add
 /// an entry to the audit log, which counts towards the alarm of <see cref="ExportMonitor"/>.
 /// </summary>
 [Singleton]
@@ -20,9 +20,9 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
         )
     );
 
-    private const int PerEntry = 500;
+    private const int MembersPerEntry = 500;
 
-    private readonly Dictionary<PersonId, HashSet<int>> readBy = [];
+    private readonly Dictionary<PersonId, HashSet<int>> membersByReader = [];
     private DateOnly day;
 
     public async Task RecordAsync(Viewer reader, params IEnumerable<int> members)
@@ -34,19 +34,19 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
         await AuditLog.CommitAsync(database, clock.Now, reader.Person, reader.Name, Act, entry);
     }
 
-    /// <summary>Returns how many people must be logged now: 0, or a multiple of <see cref="PerEntry"/>.</summary>
+    /// <summary>Returns how many people must be logged now: 0, or a multiple of <see cref="MembersPerEntry"/>.</summary>
     private int CountNew(PersonId reader, IEnumerable<int> members)
     {
-        lock (readBy)
+        lock (membersByReader)
         {
             if (day != clock.Today)
-                readBy.Clear();
+                membersByReader.Clear();
             day = clock.Today;
-            if (!readBy.TryGetValue(reader, out var memberIds))
-                readBy[reader] = memberIds = [];
-            var entriesBefore = memberIds.Count / PerEntry;
+            if (!membersByReader.TryGetValue(reader, out var memberIds))
+                membersByReader[reader] = memberIds = [];
+            var entriesBefore = memberIds.Count / MembersPerEntry;
             memberIds.UnionWith(members);
-            return (memberIds.Count / PerEntry - entriesBefore) * PerEntry;
+            return (memberIds.Count / MembersPerEntry - entriesBefore) * MembersPerEntry;
         }
     }
 }

@@ -15,7 +15,7 @@ internal static class CaseNameTranslation
     private const string Separator = ", ";
 
     /// <summary>A sitting is named after its body and its day.</summary>
-    private const string Meets = " họp ngày ";
+    private const string MeetingDaySeparator = " họp ngày ";
 
     public static string CaseName(
         this ViewContext context,
@@ -73,9 +73,9 @@ internal static class CaseNameTranslation
     {
         if (language != Language.English)
             return stored;
-        if (stored.Split(Meets) is [var body, var day] && EnglishBody(body, directory) is { } bodyName)
+        if (stored.Split(MeetingDaySeparator) is [var body, var day] && EnglishBody(body, directory) is { } bodyName)
             return $"{bodyName} meeting on {day}";
-        var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
+        var period = CandidatePeriods(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
         var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
         return ToEnglish(subject, period, directory.LabelOf(organisation));
     }
@@ -96,7 +96,7 @@ internal static class CaseNameTranslation
         name.EndsWith(Separator + period.Name.Vi, StringComparison.Ordinal);
 
     /// <summary>The name of every period ends with its year, and that of a round with its last day.</summary>
-    private static IEnumerable<Period> PeriodsEnding(string name)
+    private static IEnumerable<Period> CandidatePeriods(string name)
     {
         var lastWord = name[(name.LastIndexOf(' ') + 1)..];
         if (

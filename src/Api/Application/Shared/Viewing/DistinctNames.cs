@@ -20,34 +20,34 @@ public sealed class DistinctNames(NamesakeGroups groups, Language language, View
     internal NamesakeGroups Groups => groups;
 
     /// <summary>False for a paper that was made before the year of admission became a note.</summary>
-    internal bool TellsAdmission { get; init; } = true;
+    internal bool UsesAdmissionYear { get; init; } = true;
 
     public string GetName(PersonId person, string name) => NoteOf(person) is { } note ? $"{name} ({note})" : name;
 
     /// <summary>Names the subject of a case as a paper writes it.</summary>
     public string OfSubject(Subject subject)
     {
-        var name = PersonNames.Written(subject.Name);
+        var name = PersonNames.FixCapitalisation(subject.Name);
         return subject.Person is { } person ? GetName(person, name) : name;
     }
 
     /// <summary>For a text that has the date of birth anyway. It gets a note only if that date is not enough.</summary>
     public string BesideBirthDate(PersonId person, string name) =>
-        TellsApart(groups.ListWith(person), namesake => namesake.Born?.ToString()) ? name : GetName(person, name);
+        DistinguishesAll(groups.ListWith(person), namesake => namesake.Born?.ToString()) ? name : GetName(person, name);
 
     /// <summary>Puts the note into the name of a case: "Lò Văn An, năm 2026". A title without the name stays as it is.</summary>
     public string InCaseName(PersonId? subject, string caseName)
     {
         if (
             subject is not { } person
-            || Array.Find(groups.ListWith(person), other => other.Id == person) is not { } own
+            || Array.Find(groups.ListWith(person), other => other.Id == person) is not { } namesake
         )
             return caseName;
-        if (NameIn(caseName) != own.Name)
+        if (NameIn(caseName) != namesake.Name)
             return caseName;
-        var rest = caseName[own.Name.Length..];
+        var rest = caseName[namesake.Name.Length..];
         var period = rest.StartsWith(" (", StringComparison.Ordinal) ? rest[(rest.IndexOf(')') + 1)..] : rest;
-        return GetName(person, own.Name) + period;
+        return GetName(person, namesake.Name) + period;
     }
 
     /// <summary>Returns the name of a case without its note and its period.</summary>
@@ -59,11 +59,11 @@ public sealed class DistinctNames(NamesakeGroups groups, Language language, View
         if (namesakes.Length == 0)
             return null;
         Func<PersonSummary, string?>[] descriptions = [YearOfBirth, Cell, YearAndCell, DateOfBirth, YearOfAdmission];
-        var describe = Array.Find(descriptions, description => TellsApart(namesakes, description)) ?? EntryNumber;
+        var describe = Array.Find(descriptions, description => DistinguishesAll(namesakes, description)) ?? EntryNumber;
         return describe(namesakes.First(person => person.Id == id));
     }
 
-    private static bool TellsApart(PersonSummary[] namesakes, Func<PersonSummary, string?> description) =>
+    private static bool DistinguishesAll(PersonSummary[] namesakes, Func<PersonSummary, string?> description) =>
         namesakes.Select(description).OfType<string>().Distinct().Count() == namesakes.Length;
 
     private string? YearOfBirth(PersonSummary person) =>
@@ -78,7 +78,7 @@ public sealed class DistinctNames(NamesakeGroups groups, Language language, View
         person.Born is { } born && MayLookUp(person) ? language.Say($"sinh {born}", $"born {born}") : null;
 
     private string? YearOfAdmission(PersonSummary person) =>
-        TellsAdmission && person.Joined is { Year: var year } && MayLookUp(person)
+        UsesAdmissionYear && person.Joined is { Year: var year } && MayLookUp(person)
             ? language.Say($"vào Đảng năm {year}", $"admitted {year}")
             : null;
 

@@ -25,7 +25,7 @@ internal static class LimitWords
         limit is { Kind: LimitKind.Span, Statutory: true } ? new(" (pháp định)", " (statutory)") : new("");
 
     /// <param name="days">working days, negative when overdue</param>
-    public static Text Left(int days) =>
+    public static Text DescribeDaysLeft(int days) =>
         days switch
         {
             < 0 => new($"Quá hạn {-days} ngày làm việc", $"{Plural.Format(-days, "working day")} overdue"),

@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 public sealed class Namesakes(PersonStore register, ViewContexts views)
 {
     /// <summary>Caches normalized names, because one request reads the same cell several times.</summary>
-    private static readonly Recent<string, string> Spellings = new(places: 4_096, SameWords.Normalize);
+    private static readonly Recent<string, string> Spellings = new(capacity: 4_096, SameWords.Normalize);
 
     /// <param name="people">everybody whom one page lists; a person may occur several times</param>
     public async Task<DistinctNames> AmongAsync(
@@ -42,9 +42,9 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
         var known = (await register.ListedAsync(organisation, madeAt)).ToDictionary(person => person.Id);
         var listed = people.Concat(known.Values.Select(person => (Person: person.Id, person.Name))).ToList();
         var namesakesToday = listed.SelectMany(entry => context.Namesakes.ListWith(entry.Person)).Distinct().ToArray();
-        foreach (var today in namesakesToday)
-            if (await ThenAsync(today.Id) is { } then)
-                listed.Add((then.Id, then.Name));
+        foreach (var namesake in namesakesToday)
+            if (await FindAsOfPaperAsync(namesake.Id) is { } asOfPaper)
+                listed.Add((asOfPaper.Id, asOfPaper.Name));
 
         var groups = new List<PersonSummary[]>();
         foreach (var ids in ByName(listed))
@@ -53,13 +53,13 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
                 continue;
             var group = new List<PersonSummary>();
             foreach (var id in ids)
-                if (await ThenAsync(id) is { } then)
-                    group.Add(then);
+                if (await FindAsOfPaperAsync(id) is { } asOfPaper)
+                    group.Add(asOfPaper);
             groups.Add([.. group]);
         }
         return new(new(groups, context.Namesakes), context.Language, context);
 
-        async Task<PersonSummary?> ThenAsync(PersonId id)
+        async Task<PersonSummary?> FindAsOfPaperAsync(PersonId id)
         {
             if (
                 !known.TryGetValue(id, out var person) && (person = await register.SummaryAsync(id, madeAt)) is not null
@@ -94,7 +94,7 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
             NamesakeGroups.None
         );
         var context = views.Context(views.ProvinceReader(), Language.Vietnamese);
-        return new(groups, context.Language, context) { TellsAdmission = false };
+        return new(groups, context.Language, context) { UsesAdmissionYear = false };
     }
 
     private static IEnumerable<IGrouping<string, PersonId>> ByName(

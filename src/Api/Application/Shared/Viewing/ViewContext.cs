@@ -64,7 +64,7 @@ public sealed record ViewContext(
     public string OrganisationName(OrganisationId id) => Say(OrganisationLabel(id));
 
     public Text OrganisationLabel(OrganisationId id) =>
-        NamedAt is { } then && Organisations.Find(id)?.Named(then) is { } named
+        NamedAt is { } then && Organisations.Find(id)?.WithNameAt(then) is { } named
             ? new(named.Name, named.NameEn)
             : Organisations.LabelOf(id);
 
@@ -78,14 +78,14 @@ public sealed record ViewContext(
 
     /// <summary>Whether one of the chosen procedures is in use where the viewer holds a post, or below.</summary>
     public bool Uses(Func<Definition, bool> isChosen) =>
-        InUse.Board.IsUntouched || Viewer.Posts.Any(post => InUse.AnyWithin(isChosen, post.Organisation, Today));
+        InUse.Board.IsUntouched || Viewer.Posts.Any(post => InUse.IsAnyInUseWithin(isChosen, post.Organisation, Today));
 
     /// <summary>Returns the field as this viewer may read it, because its label could reveal a sanction.</summary>
     public Field WithSafeLabels(Field field, CaseState @case, Definition definition) =>
         field.ShownWhen is null
         || !Viewer.IsUnconfirmed && SanctionWords.AreVisibleTo(Viewer.Person, @case, Organisations, Today)
             ? field
-            : SanctionWords.Neutral(field, definition);
+            : SanctionWords.WithNeutralLabel(field, definition);
 
     public ImmutableArray<Field> WithSafeLabels(ImmutableArray<Field> fields, CaseState @case, Definition definition) =>
         [.. fields.Select(field => WithSafeLabels(field, @case, definition))];

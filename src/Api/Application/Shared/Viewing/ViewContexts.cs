@@ -50,14 +50,14 @@ public sealed class ViewContexts(
     /// <summary>Returns a viewer who sees a unit and all below it, but no restricted case.</summary>
     public Viewer ReaderOf(OrganisationId unit)
     {
-        var post = new ViewerPost("", unit, referenceData.Current.Directory.ReachAt(unit, clock.Today));
+        var post = new ViewerPost("", unit, referenceData.Current.Directory.PathPrefixAt(unit, clock.Today));
         return new("", default, "", "", [post], false, clock.Today) { Now = clock.Now };
     }
 
     public DefinitionCatalogue Definitions => referenceData.Current.Definitions;
 
     public Definition Definition(CaseState @case) =>
-        definitions.Get(@case.Procedure, @case.DefinitionVersion).For(@case);
+        definitions.Get(@case.Procedure, @case.DefinitionVersion).ForCase(@case);
 
     private ViewContext Context(Viewer viewer, Language language, IReadOnlyDictionary<PersonId, string> userNames)
     {

@@ -114,7 +114,7 @@ public sealed record Viewer(
     internal SecondPersonApproval? Approval { get; init; }
 
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
-    public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
+    public bool IsApprover => Posts.Any(post => GuardedPosts.CanApprove(post.Role));
 
     /// <summary>Creates a viewer with the posts that the person holds on a date.</summary>
     public static Viewer Create(
@@ -128,7 +128,7 @@ public sealed record Viewer(
     {
         var posts = directory
             .PostsOf(person, today)
-            .Select(post => new ViewerPost(post.Role, post.Organisation, directory.ReachAt(post.Organisation, today))
+            .Select(post => new ViewerPost(post.Role, post.Organisation, directory.PathPrefixAt(post.Organisation, today))
             {
                 May = directory.Roles.Find(post.Role)?.May ?? [],
             })
@@ -168,7 +168,7 @@ public sealed record Viewer(
 
     /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may see.</summary>
     public SanctionVisibility SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
-        IsUnconfirmed ? SanctionVisibility.Nothing : SanctionRights.Compute(place, Person, directory, today);
+        IsUnconfirmed ? SanctionVisibility.Nothing : SanctionRights.GetVisibility(place, Person, directory, today);
 
     internal Viewer WithoutAdministration() =>
         this with

@@ -34,7 +34,7 @@ internal static class BackChannelEndpoints
         }
         try
         {
-            var ended = await sessions.EndFromProviderAsync(logout.Issuer, logout.Subject, logout.Ends);
+            var ended = await sessions.EndFromProviderAsync(logout.Issuer, logout.Subject, logout.EndsSession);
             if (ended > 0)
                 log.LogInformation("Sessions ended by the identity provider: {Count}", ended);
             return TypedResults.Ok();

@@ -21,7 +21,7 @@ internal static class SessionEndpoints
 
     /// <summary>To sign out, end the session that is <c>current</c>.</summary>
     private static async Task<Ok<SessionsView>> List(Caller caller, SessionQueries sessions) =>
-        TypedResults.Ok(await sessions.OwnAsync(caller.Viewer));
+        TypedResults.Ok(await sessions.ListForViewerAsync(caller.Viewer));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, Caller caller, Sessions sessions) =>
         await sessions.EndAsync(caller.Viewer.Account, id)

@@ -29,8 +29,8 @@ internal static class CaseAccessEndpoints
         RestrictedCaseAccess circles
     ) =>
         CaseEndpoints.ParseId(id) is { } @case
-        && await circles.FindAsync(caller.Viewer, @case, cursor, caller.Language) is { } circle
-            ? TypedResults.Ok(circle)
+        && await circles.FindAsync(caller.Viewer, @case, cursor, caller.Language) is { } access
+            ? TypedResults.Ok(access)
             : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<CaseAccessView>, ProblemHttpResult>> RequestAccess(

@@ -59,30 +59,30 @@ internal static class CaseEndpoints
         var result = await commands.OpenAsync(caller.Viewer, request, caller.Idempotency());
         if (result.Refusal is { } refusal)
         {
-            var other = result.ExistingCase is { } open
-                ? await queries.CaseAsync(caller.Viewer, open, caller.Language)
+            var existingCase = result.ExistingCase is { } existingId
+                ? await queries.CaseAsync(caller.Viewer, existingId, caller.Language)
                 : null;
             // load the details that distinguish the known person, as far as the viewer may see them
-            var known = result.KnownPerson is { } person
+            var knownPerson = result.KnownPerson is { } person
                 ? (await members.MemberAsync(caller.Viewer, person, caller.Language))?.Member
                 : null;
             var details = new Dictionary<string, object?>();
-            if (other is not null)
+            if (existingCase is not null)
                 details["case"] = new
                 {
-                    other.Id,
-                    other.Number,
-                    other.Title,
-                    other.Organisation,
-                    other.OpenedOn,
+                    existingCase.Id,
+                    existingCase.Number,
+                    existingCase.Title,
+                    existingCase.Organisation,
+                    existingCase.OpenedOn,
                 };
-            else if (known is not null)
+            else if (knownPerson is not null)
                 details["person"] = new
                 {
-                    known.Id,
-                    known.Name,
-                    known.BirthDate,
-                    known.Cell,
+                    knownPerson.Id,
+                    knownPerson.Name,
+                    knownPerson.BirthDate,
+                    knownPerson.Cell,
                 };
             return Problems.Create(refusal, caller.Http, details);
         }

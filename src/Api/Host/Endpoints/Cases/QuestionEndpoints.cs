@@ -55,10 +55,10 @@ internal static class QuestionEndpoints
         QuestionCommands commands
     )
     {
-        if (await questions.FindAsync(caller.Viewer, IdOf(id), caller.Language) is not { } talk)
+        if (await questions.FindAsync(caller.Viewer, IdOf(id), caller.Language) is not { } caseQuestions)
             return caller.Refuse(Refusal.NoSuchCase);
-        await commands.MarkReadAsync(caller.Viewer, talk);
-        return TypedResults.Ok(talk);
+        await commands.MarkReadAsync(caller.Viewer, caseQuestions);
+        return TypedResults.Ok(caseQuestions);
     }
 
     /// <summary>

@@ -183,7 +183,7 @@ internal static class EditingEndpoints
 
         Competence? CompetenceOf(OrganisationId cell) =>
             matter is not null && OrganisationTypes.IsCell(directory.TypeAt(cell, context.Today))
-                ? current.Competence.Find(matter, cell, context.Today, directory, CompetenceTargets.IsUsual)
+                ? current.Competence.Find(matter, cell, context.Today, directory, CompetenceTargets.IsDefault)
                 : null;
 
         bool HasHolder(OrganisationId at) =>
@@ -203,7 +203,7 @@ internal static class EditingEndpoints
     )
     {
         var current = referenceData.Current;
-        var (preview, refusal) = SampleDeadline.Try(
+        var (preview, refusal) = SampleDeadline.Compute(
             JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web),
             request.Start ?? clock.Today,
             request.Given ?? ImmutableSortedDictionary<string, JsonElement>.Empty,
@@ -220,7 +220,7 @@ internal static class EditingEndpoints
                     [
                         .. preview.Reminders.Select(reminder => new ReminderView(
                             reminder.On,
-                            TextView.From(new ReminderWords(current.Directory.Roles).Recipients(reminder.Rung))
+                            TextView.From(new ReminderWords(current.Directory.Roles).DescribeRecipients(reminder.Rung))
                         )),
                     ],
                     preview.Asks

@@ -73,7 +73,7 @@ internal static class SimulatorEndpoints
         Caller caller
     )
     {
-        var definition = await simulator.DefinitionAsync(id, request.Definition, request.Version, caller.Aborted);
+        var definition = await simulator.FindWorkflowAsync(id, request.Definition, request.Version, caller.Aborted);
         if (definition.IsRefused)
             return caller.Refuse(definition.Refusal);
         var scenario = ScenarioLibrary.Read(id, request.Scenario);
@@ -84,7 +84,7 @@ internal static class SimulatorEndpoints
             variant = variant with { Steps = [.. variant.Steps.Take(Math.Max(0, from))] };
         var simulation = await simulator.RunAsync(scenario.Value, variant, definition.Value, caller.Aborted);
         return caller.OkOrRefuse(
-            simulation.Map(run => simulator.Show(run, definition.Value, caller.Viewer, caller.Language))
+            simulation.Map(run => simulator.BuildView(run, definition.Value, caller.Viewer, caller.Language))
         );
     }
 
@@ -101,7 +101,7 @@ internal static class SimulatorEndpoints
         var sides = new List<(SimulationView View, IReadOnlyList<ScenarioMoment> Moments)>();
         foreach (var side in new[] { request.Left, request.Right })
         {
-            var definition = await simulator.DefinitionAsync(id, side?.Definition, side?.Version, caller.Aborted);
+            var definition = await simulator.FindWorkflowAsync(id, side?.Definition, side?.Version, caller.Aborted);
             if (definition.IsRefused)
                 return caller.Refuse(definition.Refusal);
             var simulation = await simulator.RunAsync(
@@ -114,7 +114,7 @@ internal static class SimulatorEndpoints
                 return caller.Refuse(simulation.Refusal);
             sides.Add(
                 (
-                    simulator.Show(simulation.Value, definition.Value, caller.Viewer, caller.Language),
+                    simulator.BuildView(simulation.Value, definition.Value, caller.Viewer, caller.Language),
                     simulation.Value.Run.Moments
                 )
             );
@@ -130,20 +130,20 @@ internal static class SimulatorEndpoints
         IReadOnlyList<ScenarioMoment> right
     )
     {
-        IReadOnlyList<string> before = [];
+        IReadOnlyList<string> previousDifferences = [];
         for (var step = 0; step < Math.Max(left.Count, right.Count); step++)
         {
-            var moment = left.ElementAtOrDefault(step);
-            var other = right.ElementAtOrDefault(step);
+            var leftMoment = left.ElementAtOrDefault(step);
+            var rightMoment = right.ElementAtOrDefault(step);
             IReadOnlyList<string> differences =
-                moment is null || other is null ? ["stopped"] : moment.DiffersFrom(other);
-            if (differences.Count > 0 && !differences.SequenceEqual(before))
-                yield return new PartingView(step, differences, View(moment), View(other));
-            before = differences;
+                leftMoment is null || rightMoment is null ? ["stopped"] : leftMoment.DiffersFrom(rightMoment);
+            if (differences.Count > 0 && !differences.SequenceEqual(previousDifferences))
+                yield return new PartingView(step, differences, ToMomentView(leftMoment), ToMomentView(rightMoment));
+            previousDifferences = differences;
         }
     }
 
-    private static MomentView? View(ScenarioMoment? moment) =>
+    private static MomentView? ToMomentView(ScenarioMoment? moment) =>
         moment is null
             ? null
             : new(
@@ -168,7 +168,7 @@ internal static class SimulatorEndpoints
         HttpContext http
     )
     {
-        var definition = await simulator.DefinitionAsync(id, request.Definition, request.Version, http.RequestAborted);
+        var definition = await simulator.FindWorkflowAsync(id, request.Definition, request.Version, http.RequestAborted);
         return definition.IsRefused
             ? Problems.Create(definition.Refusal, http)
             : TypedResults.Ok(await scenarios.RunAllAsync(id, definition.Value, http.Language(), http.RequestAborted));

@@ -12,7 +12,7 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <summary>The files of cases. An upload is staged, then linked by the step that names it. Files are sent as attachments, never inline.</summary>
 internal static class FileEndpoints
 {
-    public static readonly Refusal Empty = new("empty-file", "Tệp này trống.", "The file is empty.");
+    public static readonly Refusal EmptyFile = new("empty-file", "Tệp này trống.", "The file is empty.");
 
     public static void MapFiles(this IEndpointRouteBuilder routes)
     {
@@ -38,7 +38,7 @@ internal static class FileEndpoints
         if (caller.Http.Request.ContentLength > files.MaxBytes)
             return caller.Refuse(Refusals.TooLarge(files.MaxBytes));
         if (caller.Http.Request.ContentLength == 0)
-            return caller.Refuse(Empty);
+            return caller.Refuse(EmptyFile);
         var fileName = name
             ?? (
                 caller.Http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header

@@ -19,13 +19,13 @@ internal static class IssueEndpoints
     public static void MapIssuing(this IEndpointRouteBuilder routes)
     {
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
-        papers.MapGet("issue", Waiting).Describe("ListPapersToIssue", "List the papers you need to issue");
+        papers.MapGet("issue", ListWaiting).Describe("ListPapersToIssue", "List the papers you need to issue");
         papers.MapPost("issue", Issue).Describe("IssuePapers", "Number and issue several papers in one transaction");
-        papers.MapGet("issued/pdf", Pdf).Describe("DownloadIssuedPapers", "Download papers issued together as one PDF");
-        routes.MapGet("/papers/issued/pdf", Pdf).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        papers.MapGet("issued/pdf", DownloadPdf).Describe("DownloadIssuedPapers", "Download papers issued together as one PDF");
+        routes.MapGet("/papers/issued/pdf", DownloadPdf).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 
-    private static async Task<Ok<WaitingPapersView>> Waiting(
+    private static async Task<Ok<WaitingPapersView>> ListWaiting(
         [FromQuery(Name = "case")] Guid[]? cases,
         Caller caller,
         IssueQueries queries
@@ -50,7 +50,7 @@ internal static class IssueEndpoints
         return TypedResults.Ok(await queries.IssuedAsync(caller.Viewer, issued, caller.Language, withGaps: true));
     }
 
-    private static async Task<IResult> Pdf(string? items, Caller caller, IssueQueries queries) =>
+    private static async Task<IResult> DownloadPdf(string? items, Caller caller, IssueQueries queries) =>
         await queries.PdfAsync(caller.Viewer, PickedItems.Read(items)) is { } pdf
             ? PaperFiles.Download(caller.Http, pdf)
             : PaperFileEndpoints.NotFound(caller.Http);

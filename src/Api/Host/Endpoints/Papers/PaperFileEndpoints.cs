@@ -28,11 +28,11 @@ internal static class PaperFileEndpoints
         api.MapGet("papers/{paper}/pdf", DownloadPdf)
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadPaperAsPdf", "Download a paper as a PDF");
-        api.MapGet("pdf", CaseFile)
+        api.MapGet("pdf", DownloadCaseFile)
             .Describe("DownloadCaseFile", "Download all of a case's papers as a PDF with a table of contents");
 
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        pages.MapGet("/cases/{id}/pdf", CaseFile);
+        pages.MapGet("/cases/{id}/pdf", DownloadCaseFile);
         pages.MapGet("/cases/{id}/papers/{paper}/word", DownloadWord);
         pages.MapGet("/cases/{id}/papers/{paper}/pdf", DownloadPdf).WithMetadata(PaperFormat.Pdf);
         pages.MapGet("/work-items/{id}/preview/word", DownloadDraft);
@@ -81,7 +81,7 @@ internal static class PaperFileEndpoints
         );
 
     /// <summary>Returns 404 if the case has no papers that you can access.</summary>
-    private static async Task<IResult> CaseFile(string id, Caller caller, PaperPdfs pdfs) =>
+    private static async Task<IResult> DownloadCaseFile(string id, Caller caller, PaperPdfs pdfs) =>
         CaseEndpoints.ParseId(id) is { } @case && await pdfs.CaseFileAsync(caller.Viewer, @case) is { } file
             ? PaperFiles.Download(caller.Http, file)
             : NotFound(caller.Http);
@@ -97,7 +97,7 @@ internal static class PaperFileEndpoints
         WorkItemCommands commands
     )
     {
-        if (!WorkItemKey.TryParse(id, out var key) || await commands.DraftedAsync(caller.Viewer, key) is not { } draft)
+        if (!WorkItemKey.TryParse(id, out var key) || await commands.RequestFromDraftAsync(caller.Viewer, key) is not { } draft)
             return TypedResults.NotFound();
         var preview = await previews.PreviewAsync(caller.Viewer, key, draft, caller.Language);
         var printed = preview.Papers.Select(paper => paper.Printed).ToList();

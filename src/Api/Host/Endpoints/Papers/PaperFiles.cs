@@ -15,7 +15,7 @@ internal static partial class PaperFiles
     public static FileContentHttpResult Download(HttpContext http, PaperPdf pdf)
     {
         http.Response.Headers.CacheControl = "private, no-store";
-        return TypedResults.File(pdf.Bytes, PaperFormat.Pdf.ContentType, $"{NameOf(pdf.Title)}.pdf");
+        return TypedResults.File(pdf.Bytes, PaperFormat.Pdf.ContentType, $"{FileNameOf(pdf.Title)}.pdf");
     }
 
     /// <summary>Renders a Razor component and returns the papers in it as a file.</summary>
@@ -33,7 +33,7 @@ internal static partial class PaperFiles
         var html = await renderer.Dispatcher.InvokeAsync(async () =>
             (await renderer.RenderComponentAsync<T>(ParameterView.FromDictionary(parameters))).ToHtmlString()
         );
-        return Download(http, title, WordPaper.On(html));
+        return Download(http, title, WordPaper.FindInPage(html));
     }
 
     /// <param name="title">the paper's title; without diacritics it is also the file name</param>
@@ -53,7 +53,7 @@ internal static partial class PaperFiles
             var format = PaperFormat.Detect(http);
             format.Write(file, papers, title);
             file.Position = 0;
-            return TypedResults.File(file, format.ContentType, $"{NameOf(title)}.{format.Extension}");
+            return TypedResults.File(file, format.ContentType, $"{FileNameOf(title)}.{format.Extension}");
         }
         catch
         {
@@ -62,11 +62,11 @@ internal static partial class PaperFiles
         }
     }
 
-    private static string NameOf(string title) =>
-        NotInNames().Replace(TextFolding.Fold(title), "-").Trim('-') is { Length: > 0 } name
-            ? Spelling.Cut(name, 100)
+    private static string FileNameOf(string title) =>
+        DisallowedFileNameCharacters().Replace(TextFolding.Fold(title), "-").Trim('-') is { Length: > 0 } name
+            ? Spelling.Truncate(name, 100)
             : "van-ban";
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
-    private static partial Regex NotInNames();
+    private static partial Regex DisallowedFileNameCharacters();
 }

@@ -57,14 +57,14 @@ internal static class PaperRegisterEndpoints
     public static void MapPaperRegister(this IEndpointRouteBuilder routes)
     {
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
-        papers.MapGet("", Page).Describe("ListPapers", "Get a page of a paper register");
-        papers.MapGet("books", Books).Describe("ListPaperBooks", "List an issuer's paper registers");
+        papers.MapGet("", GetPage).Describe("ListPapers", "Get a page of a paper register");
+        papers.MapGet("books", ListBooks).Describe("ListPaperBooks", "List an issuer's paper registers");
         papers
             .MapPost("note", async (NoteRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.NoteAsync(
                         caller.Viewer,
-                        Place(body.Organisation, body.Series, body.Book),
+                        PlaceOf(body.Organisation, body.Series, body.Book),
                         new(
                             body.Numbers ?? "",
                             body.State ?? "",
@@ -88,7 +88,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.ReserveAsync(
                         caller.Viewer,
-                        Place(body.Organisation, body.Series, null),
+                        PlaceOf(body.Organisation, body.Series, null),
                         body.Reason,
                         caller.Idempotency()
                     )
@@ -102,7 +102,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.CloseAsync(
                         caller.Viewer,
-                        Place(body.Organisation, body.Series, body.Book),
+                        PlaceOf(body.Organisation, body.Series, body.Book),
                         caller.Idempotency()
                     )
                 )
@@ -120,7 +120,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.CancelAsync(
                         caller.Viewer,
-                        Place(body),
+                        PlaceOf(body),
                         body.Number ?? "",
                         body.Reason,
                         caller.Idempotency()
@@ -134,7 +134,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.CorrectAsync(
                         caller.Viewer,
-                        Place(body),
+                        PlaceOf(body),
                         body.Number ?? "",
                         new(body.About, body.Recipients, body.KeptAt, body.Reason),
                         body.Version,
@@ -149,7 +149,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.RevokeAsync(
                         caller.Viewer,
-                        Place(body),
+                        PlaceOf(body),
                         body.Number ?? "",
                         body.By,
                         caller.Idempotency()
@@ -163,7 +163,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.DropAsync(
                         caller.Viewer,
-                        Place(body),
+                        PlaceOf(body),
                         body.Number ?? "",
                         body.Reason,
                         caller.Idempotency()
@@ -177,7 +177,7 @@ internal static class PaperRegisterEndpoints
                 caller.OkOrRefuse(
                     await commands.AttachAsync(
                         caller.Viewer,
-                        Place(body),
+                        PlaceOf(body),
                         body.Number ?? "",
                         body.File,
                         caller.Idempotency()
@@ -191,15 +191,15 @@ internal static class PaperRegisterEndpoints
     private static void MapDownloads(IEndpointRouteBuilder routes, RouteGroupBuilder papers)
     {
         papers
-            .MapGet("scan", Scan)
+            .MapGet("scan", DownloadScan)
             .Describe("DownloadPaperScan", "Download the scan of a paper issued outside the system");
-        routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        routes.MapGet("/papers/scan", DownloadScan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         var files = routes.MapGroup("/papers/print").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         files.MapGet("word", DownloadRegister);
         files.MapGet("pdf", DownloadRegister).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(
+    private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> GetPage(
         int? organisation,
         string? series,
         int? book,
@@ -223,7 +223,7 @@ internal static class PaperRegisterEndpoints
             )
         );
 
-    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(
+    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> DownloadScan(
         int? organisation,
         string? series,
         int? book,
@@ -287,7 +287,7 @@ internal static class PaperRegisterEndpoints
         );
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> ListBooks(
         int? organisation,
         Caller caller,
         PaperRegisterQueries queries
@@ -296,8 +296,8 @@ internal static class PaperRegisterEndpoints
             ? TypedResults.Ok(await queries.BooksAsync(chosen.Issuer, caller.Language, caller.Aborted))
             : caller.Refuse(Refusals.NotFound);
 
-    private static PaperPlace Place(NumberRequest body) => Place(body.Organisation, body.Series, body.Book);
+    private static PaperPlace PlaceOf(NumberRequest body) => PlaceOf(body.Organisation, body.Series, body.Book);
 
-    private static PaperPlace Place(int organisation, string? series, int? book) =>
+    private static PaperPlace PlaceOf(int organisation, string? series, int? book) =>
         new(new(organisation), series?.Trim() ?? "", book);
 }

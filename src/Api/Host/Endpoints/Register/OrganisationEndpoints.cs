@@ -21,7 +21,7 @@ internal static class OrganisationEndpoints
                 TypedResults.Ok(await queries.ListAsync(caller.Viewer, parent, q, cursor, caller.Language))
             )
             .Describe("ListOrganisations", "List the organisations you can access");
-        organisations.MapGet("{id:int}", Get).Describe("GetOrganisation", "Get an organisation and its posts");
+        organisations.MapGet("{id:int}", GetOrganisation).Describe("GetOrganisation", "Get an organisation and its posts");
         routes.MapRegister();
         routes.MapProposals();
 
@@ -51,16 +51,16 @@ internal static class OrganisationEndpoints
                 TypedResults.Ok(await queries.SearchAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchMembers", "Search members");
-        members.MapGet("{id:int}", Member).Describe("GetMember", "A member's record");
+        members.MapGet("{id:int}", GetMember).Describe("GetMember", "A member's record");
     }
 
-    private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> Get(
+    private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> GetOrganisation(
         int id,
         Caller caller,
         OrganisationQueries queries
     ) => caller.OkOrNotFound(await queries.FindWithCountAsync(caller.Viewer, new OrganisationId(id), caller.Language));
 
-    private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> Member(
+    private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> GetMember(
         int id,
         Caller caller,
         MemberQueries queries,

@@ -15,13 +15,13 @@ internal static class RequestTotalsEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Campaigns")
             .RefusesUnknownParameters()
-            .MapGet("{id}/totals", Totals)
+            .MapGet("{id}/totals", GetTotals)
             .Describe("GetRequestTotals", "Get the answers to a request, and their totals");
 
     /// <summary>The caller gets the answers of their own units and of those below them.</summary>
     /// <param name="id">the request's case, or an answer's case that passed the request on</param>
     /// <param name="question">the id of a table, text or file question: only its list is returned, and <c>cursor</c> pages it</param>
-    private static async Task<Results<Ok<RequestBoardView>, ProblemHttpResult>> Totals(
+    private static async Task<Results<Ok<RequestBoardView>, ProblemHttpResult>> GetTotals(
         string id,
         string? question,
         string? cursor,

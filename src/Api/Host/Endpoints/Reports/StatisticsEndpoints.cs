@@ -52,10 +52,10 @@ internal static class StatisticsEndpoints
             .WithTags("Figures")
             .RefusesUnknownParameters();
 
-        statistics.MapGet("columns", Columns).Describe("ListReportColumns", "List the columns of a procedure's report");
-        statistics.MapGet("cases", Cases).Describe("GetCaseReport", "Count, sum or list the cases of a procedure");
+        statistics.MapGet("columns", ListColumns).Describe("ListReportColumns", "List the columns of a procedure's report");
+        statistics.MapGet("cases", GetCaseReport).Describe("GetCaseReport", "Count, sum or list the cases of a procedure");
         statistics.MapPost("search", Search).Describe("SearchCaseReport", "Get a report that is filtered by a text");
-        statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "Get processing times for a procedure's steps");
+        statistics.MapGet("steps", GetStepStatistics).Describe("GetStepStatistics", "Get processing times for a procedure's steps");
         statistics
             .MapGet("step-totals", (string procedure, Caller caller, StepTotals totals) =>
                 totals.ListAsync(procedure, caller.Aborted)
@@ -73,7 +73,7 @@ internal static class StatisticsEndpoints
         statistics.MapSavedViews();
     }
 
-    private static Results<Ok<Page<ReportColumn>>, ProblemHttpResult> Columns(
+    private static Results<Ok<Page<ReportColumn>>, ProblemHttpResult> ListColumns(
         string procedure,
         Caller caller,
         ReportSelector selector
@@ -96,7 +96,7 @@ internal static class StatisticsEndpoints
     /// <param name="filters">conditions, joined by commas: <c>age:lt:30,result:is:admitted</c></param>
     /// <param name="columns">ids of columns, joined by commas; by default, the procedure's amounts</param>
     /// <param name="group">unit (the default), the id of a choice such as month or result, or none to list the cases</param>
-    private static Task<Results<Ok<CaseTableView>, ProblemHttpResult>> Cases(
+    private static Task<Results<Ok<CaseTableView>, ProblemHttpResult>> GetCaseReport(
         string procedure,
         string? version,
         int? organisation,
@@ -142,7 +142,7 @@ internal static class StatisticsEndpoints
     }
 
     /// <summary>Without <c>version</c>, it counts the version in use. <c>all</c> counts every version.</summary>
-    private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(
+    private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> GetStepStatistics(
         string procedure,
         string? version,
         int? organisation,

@@ -71,7 +71,7 @@ internal static class CalendarEndpoints
         string id,
         Caller caller,
         CalendarCommands calendars
-    ) => caller.OkOrNotFound(await calendars.ChangeAsync(id, caller.Language));
+    ) => caller.OkOrNotFound(await calendars.FindChangeAsync(id, caller.Language));
 
     private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> ResultOf(
         Result<CalendarChangeView> change,

@@ -41,7 +41,7 @@ internal static class OverrideEndpoints
             .Describe("ListRuleKinds", "List the kinds of content that can be overridden");
         editing
             .MapGet("changed", (Caller caller, OverrideQueries queries) =>
-                queries.Changed(caller.Viewer, caller.Language)
+                queries.ListChangedByRelease(caller.Viewer, caller.Language)
             )
             .Describe("ListChangedRules", "List overrides whose default changed in a later release");
         editing
@@ -62,7 +62,7 @@ internal static class OverrideEndpoints
             .Describe("PreviewOverrideImport", "Preview importing overrides");
         editing.MapPost("import", Import).Describe("ImportOverrides", "Import overrides from a file");
         reading.MapGet("{kind}/{key}", Get).Describe("GetRule", "Get a rule's values and effective dates");
-        editing.MapGet("{kind}/{key}/form", Form).Describe("GetRuleForm", "Get the form for changing a rule");
+        editing.MapGet("{kind}/{key}/form", GetForm).Describe("GetRuleForm", "Get the form for changing a rule");
         editing.MapPost("{kind}/{key}/preview", Preview).Describe("PreviewOverride", "Preview an override");
         editing.MapPost("{kind}/{key}", Enter).Describe("OverrideRule", "Override a rule from a given date");
         editing
@@ -91,7 +91,7 @@ internal static class OverrideEndpoints
         OverrideQueries queries
     ) => caller.OkOrNotFound(await queries.FindAsync(caller.Viewer, kind, key, caller.Language));
 
-    private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(
+    private static Results<Ok<OverrideFormView>, ProblemHttpResult> GetForm(
         string kind,
         string key,
         DateOnly? from,

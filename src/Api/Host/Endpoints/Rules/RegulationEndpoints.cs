@@ -26,7 +26,7 @@ internal static class RegulationEndpoints
         regulations.MapPost("{id}/decisions", Decide).Describe("DecideRuleValues", "Confirm, change or keep values");
         regulations.MapDelete("{id}", Remove).Describe("RemoveRegulation", "Remove an uploaded regulation");
         routes
-            .MapGet("/api/rules/affected-cases", Affected)
+            .MapGet("/api/rules/affected-cases", ListAffectedCases)
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Rules")
             .Describe("ListAffectedCases", "List the cases that a changed value judges differently");
@@ -94,7 +94,7 @@ internal static class RegulationEndpoints
 
     /// <param name="rule">the id of a rule</param>
     /// <param name="regulation">instead of a rule: the id of an uploaded regulation</param>
-    private static async Task<Results<Ok<ReassessmentView>, ProblemHttpResult>> Affected(
+    private static async Task<Results<Ok<ReassessmentView>, ProblemHttpResult>> ListAffectedCases(
         Caller caller,
         Reassessments reassessments,
         string? rule,

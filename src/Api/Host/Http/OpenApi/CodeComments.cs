@@ -23,21 +23,21 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
     public string? FindText(MemberInfo member)
     {
         var comment = Find(member);
-        return Paragraphs(MarkdownOf(comment?.Element("summary")), MarkdownOf(comment?.Element("remarks")));
+        return JoinParagraphs(MarkdownOf(comment?.Element("summary")), MarkdownOf(comment?.Element("remarks")));
     }
 
     /// <summary>The JSON in the comment's element "example".</summary>
     public JsonNode? ExampleOf(Type type) =>
         Find(type)?.Element("example") is { } example ? JsonNode.Parse(example.Value) : null;
 
-    public string? OfParameter(MethodInfo method, string name)
+    public string? FindParameterText(MethodInfo method, string name)
     {
         var parameters = Find(method)?.Elements("param");
         return MarkdownOf(parameters?.FirstOrDefault(parameter => (string?)parameter.Attribute("name") == name));
     }
 
     /// <summary>Joins the texts that are not empty. Returns null if all are empty.</summary>
-    public static string? Paragraphs(params string?[] texts)
+    public static string? JoinParagraphs(params string?[] texts)
     {
         var joined = string.Join("\n\n", texts.Where(text => !string.IsNullOrEmpty(text)));
         return joined.Length == 0 ? null : joined;
@@ -75,8 +75,8 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
         node switch
         {
             XText text => text.Value,
-            XElement { Name.LocalName: "c" } code => $"`{AsInJson(code.Value)}`",
-            XElement { Name.LocalName: "paramref" } parameter => $"`{InJson((string)parameter.Attribute("name")!)}`",
+            XElement { Name.LocalName: "c" } code => $"`{CamelCaseIfProperty(code.Value)}`",
+            XElement { Name.LocalName: "paramref" } parameter => $"`{ToCamelCase((string)parameter.Attribute("name")!)}`",
             XElement link when link.Attribute("cref") is { } target => $"`{ShortNameOf(target.Value)}`",
             XElement other => other.Value,
             _ => "",
@@ -85,13 +85,13 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
     private static string ShortNameOf(string id)
     {
         var name = WithoutParameters(id).Split('.')[^1];
-        return id.StartsWith("T:", StringComparison.Ordinal) ? name : InJson(name);
+        return id.StartsWith("T:", StringComparison.Ordinal) ? name : ToCamelCase(name);
     }
 
     /// <summary>Converts a C# property name to its JSON name. Other code stays unchanged.</summary>
-    private static string AsInJson(string code) => PropertyName().IsMatch(code) ? InJson(code) : code;
+    private static string CamelCaseIfProperty(string code) => PropertyName().IsMatch(code) ? ToCamelCase(code) : code;
 
-    private static string InJson(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);
+    private static string ToCamelCase(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);
 
     [GeneratedRegex("^([A-Z][a-z]+)+$")]
     private static partial Regex PropertyName();

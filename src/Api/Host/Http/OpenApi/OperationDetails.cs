@@ -45,7 +45,7 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         var audience = policies
             .Select(policy => WhoMayCall.GetValueOrDefault(policy))
             .LastOrDefault(who => who is not null);
-        operation.Description = CodeComments.Paragraphs(operation.Description, comments.FindText(handler), audience);
+        operation.Description = CodeComments.JoinParagraphs(operation.Description, comments.FindText(handler), audience);
         DescribeParameters(operation, handler);
 
         // an empty requirement means that no sign-in is needed
@@ -68,12 +68,12 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
                 parameter.Required = false;
             var name = parameter.Name!;
             var common = parameter.In == ParameterLocation.Query ? CommonParameters.GetValueOrDefault(name) : null;
-            parameter.Description = comments.OfParameter(handler, name) ?? OfGroupedParameter(handler, name) ?? common;
+            parameter.Description = comments.FindParameterText(handler, name) ?? FindGroupedParameterText(handler, name) ?? common;
         }
     }
 
     /// <summary>A handler may take its parameters as the properties of one record. The names must match.</summary>
-    private string? OfGroupedParameter(MethodInfo handler, string name)
+    private string? FindGroupedParameterText(MethodInfo handler, string name)
     {
         var groups = handler.GetParameters().Where(parameter => parameter.IsDefined(typeof(AsParametersAttribute)));
         var property = groups

@@ -38,7 +38,7 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
     public static string ListCodes()
     {
         var groups = Codes.GroupBy(Problems.StatusOf).OrderBy(codes => codes.Key);
-        return string.Join('\n', groups.Select(codes => $"* **{codes.Key}**: {Listed(codes)}"));
+        return string.Join('\n', groups.Select(codes => $"* **{codes.Key}**: {FormatCodes(codes)}"));
     }
 
     public Task TransformAsync(
@@ -58,7 +58,7 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
         foreach (var (status, (name, meaning)) in Statuses)
         {
             var codes = Codes.Where(word => Problems.StatusOf(word) == status).ToArray();
-            var description = codes.Length <= MaxInlineCodes ? $"{meaning} Codes: {Listed(codes)}." : meaning;
+            var description = codes.Length <= MaxInlineCodes ? $"{meaning} Codes: {FormatCodes(codes)}." : meaning;
             document.AddComponent(name, Response(description, codes[0], document));
         }
         const string other =
@@ -69,7 +69,7 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
         return Task.CompletedTask;
     }
 
-    private static string Listed(IEnumerable<string> codes) => string.Join(", ", codes.Select(code => $"`{code}`"));
+    private static string FormatCodes(IEnumerable<string> codes) => string.Join(", ", codes.Select(code => $"`{code}`"));
 
     private static OpenApiResponse Response(string description, string exampleCode, OpenApiDocument document) =>
         new()

@@ -126,7 +126,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
     {
         var isWorthStating = schema.Default?.ToJsonString() is not (null or "false" or "0");
         if (isWorthStating)
-            schema.Description = CodeComments.Paragraphs(schema.Description, $"The default is `{schema.Default}`.");
+            schema.Description = CodeComments.JoinParagraphs(schema.Description, $"The default is `{schema.Default}`.");
         schema.Default = null;
     }
 

@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Cases.Correcting;
 /// <summary>The texts for each method of correction.</summary>
 internal static class FixWords
 {
-    public static Text WhatHappens(FixMethod method) =>
+    public static Text ConsequenceOf(FixMethod method) =>
         method switch
         {
             FixMethod.Correct => new(
@@ -30,7 +30,7 @@ internal static class FixWords
             ),
         };
 
-    public static Text Button(FixMethod method) =>
+    public static Text ButtonLabelOf(FixMethod method) =>
         method switch
         {
             FixMethod.Correct => new("Xác nhận sửa", "Confirm correction"),

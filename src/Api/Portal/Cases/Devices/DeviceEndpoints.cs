@@ -40,14 +40,14 @@ internal static class DeviceEndpoints
             : (OwnerState?)null;
         if (await current.GetAsync() is not { } viewer)
             return new(Person: null, Token: null, devices.MayStore, owner);
-        return new($"{viewer.Person}", await ValidTokenAsync(http, antiforgery), devices.MayStore, owner);
+        return new($"{viewer.Person}", await GetOrRenewTokenAsync(http, antiforgery), devices.MayStore, owner);
     }
 
     /// <summary>
     /// Keeps the request's token if it is valid. A token identifies when its page was opened, so with a new token a
     /// form that was already submitted would be processed again.
     /// </summary>
-    private static async Task<string?> ValidTokenAsync(HttpContext http, IAntiforgery antiforgery)
+    private static async Task<string?> GetOrRenewTokenAsync(HttpContext http, IAntiforgery antiforgery)
     {
         try
         {

@@ -33,6 +33,6 @@ internal static class PostedPaperEntry
         data.Deserialize<PaperEntryRequest>(JsonSerializerOptions.Web)!;
 
     /// <summary>Returns the fields with their paths as their ids, so that one form can hold those of many steps.</summary>
-    public static FieldView[] Under(string path, IEnumerable<FieldView> fields) =>
+    public static FieldView[] PrefixIds(string path, IEnumerable<FieldView> fields) =>
         [.. fields.Select(field => field with { Id = FieldPath.Under(path, field.Id) })];
 }

@@ -18,14 +18,14 @@ public sealed class PostedRequest(IFormCollection form)
 
     public const int MaxRows = 30;
 
-    private const int UsualRows = 3;
+    private const int DefaultRowCount = 3;
 
     public int RowCount =>
         int.TryParse(form[Rows], CultureInfo.InvariantCulture, out var count)
             ? Math.Clamp(count, 1, MaxRows)
-            : UsualRows;
+            : DefaultRowCount;
 
-    private static readonly object?[] InOrderOfPage =
+    private static readonly object?[] FieldsInPageOrder =
     [
         RequestFields.Name,
         RequestFields.Questions,
@@ -104,11 +104,11 @@ public sealed class PostedRequest(IFormCollection form)
         };
 
     /// <summary>Returns the errors of <see cref="ToRequest"/> at the rows in which the questions were typed.</summary>
-    public FormErrors AtInputs(FormErrors errors)
+    public FormErrors MapErrorsToInputs(FormErrors errors)
     {
         var rows = FilledRows;
         var byInput = errors
-            .ByPath.OrderBy(error => Array.IndexOf(InOrderOfPage, FieldPath.Parts(error.Key).FirstOrDefault()))
+            .ByPath.OrderBy(error => Array.IndexOf(FieldsInPageOrder, FieldPath.Parts(error.Key).FirstOrDefault()))
             .GroupBy(error => InputOf(error.Key), error => error.Value)
             .ToDictionary(input => input.Key, IReadOnlyList<string> (input) => [.. input.SelectMany(list => list)]);
         return errors with { ByPath = byInput };

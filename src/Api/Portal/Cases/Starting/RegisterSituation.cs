@@ -9,7 +9,7 @@ namespace Procedures.Api.Portal.Cases.Starting;
 internal sealed record RegisterSituation(Situation Situation, string Editing, string Proposing)
 {
     /// <summary>Takes the place of a procedure in the address of the start page.</summary>
-    public const string Page = "register";
+    public const string RouteSegment = "register";
 
     private static readonly Situation Death = new("death", new("Từ trần", "A member has died"))
     {
@@ -43,7 +43,7 @@ internal sealed record RegisterSituation(Situation Situation, string Editing, st
     ];
 
     /// <summary>Links to the page on which the user chooses the member.</summary>
-    public SituationLink Link => new(Situation, Subject.Member, $"/cases/start/{Page}?situation={Situation.Id}");
+    public SituationLink Link => new(Situation, Subject.Member, $"/cases/start/{RouteSegment}?situation={Situation.Id}");
 
     public SituationLink LinkFor(int member, bool proposes) =>
         Link with

@@ -31,7 +31,7 @@ public sealed record SituationLink(Situation Situation, string About, string Add
 
     public static string AddressOf(StartOffer offer, GivenSubject given, Situation? situation = null) =>
         offer.Existing?.Address
-        ?? Addresses.With(
+        ?? Addresses.WithQuery(
             $"/cases/start/{Uri.EscapeDataString(offer.Procedure.Id)}",
             ("situation", situation?.Id),
             ("member", $"{given.Member}"),

@@ -28,7 +28,7 @@ public abstract class CampaignPageBase : PortalPage
     private protected string AddressOf(string page, params (string Name, string? Value)[] changes)
     {
         var kept = FilterNames.Except(changes.Select(change => change.Name)).Select(name => (name, ValueOf(name)));
-        return Addresses.With($"/campaigns/{Id}{page}", [.. changes, .. kept]);
+        return Addresses.WithQuery($"/campaigns/{Id}{page}", [.. changes, .. kept]);
     }
 
     private string? ValueOf(string name) => Http.Request.Query[name].FirstOrDefault();

@@ -16,7 +16,7 @@ namespace Procedures.Api.Portal.Meetings.Campaigns;
 internal static class CampaignTableInput
 {
     /// <summary>Returns the sheet that most of these cases are on, or null if the viewer has nothing to type for them.</summary>
-    public static async Task<BulkCompletionView?> SheetAsync(
+    public static async Task<BulkCompletionView?> FindSheetAsync(
         IReadOnlyList<SubCaseView> cases,
         BulkCompletionQueries queries,
         Viewer viewer,
@@ -74,10 +74,10 @@ internal static class CampaignTableInput
         foreach (
             var line in sheet
                 .Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsFilled(line))
-                .OrderByDescending(IsMarked)
+                .OrderByDescending(HasTickedYesNo)
         )
         foreach (var row in line.Rows.Where(row => row.IsOpen))
-            if ((await commands.CompleteAsync(viewer, row.Key, typed.Completion(line, row))).Refusal is { } refusal)
+            if ((await commands.CompleteAsync(viewer, row.Key, typed.BuildCompletion(line, row))).Refusal is { } refusal)
                 refusals[keys.IndexOf(row.Key)] = refusal;
             else
                 saved++;
@@ -86,7 +86,7 @@ internal static class CampaignTableInput
             refusals.Count == 0 ? FormErrors.None : new SheetErrors(sheet, refusals, FormErrors.None, language).AtFields
         );
 
-        bool IsMarked(BulkLineView line) =>
+        bool HasTickedYesNo(BulkLineView line) =>
             sheet.Own.Any(field =>
                 field.Type == FieldType.YesNo
                 && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true"

@@ -27,14 +27,14 @@ public static class DemoForms
         DemoEscalations escalations
     )
     {
-        if (await doors.LoginAsync(door, http.Language()) is not { } seat)
+        if (await doors.FindLoginAsync(door, http.Language()) is not { } login)
             return Results.LocalRedirect("/sign-in");
         if (door == DemoDoor.Clock && clock.IsMovable)
-            await clock.MoveOnAsync();
-        var email = door is DemoDoor.Clock or DemoDoor.Reminder
-            ? await escalations.NewestAsync() ?? await clock.NewestReminderUrlAsync()
+            await clock.AdvanceAsync();
+        var emailUrl = door is DemoDoor.Clock or DemoDoor.Reminder
+            ? await escalations.NewestUrlAsync() ?? await clock.NewestReminderUrlAsync()
             : null;
-        return await SignInAsync(http, seat with { Address = email ?? seat.Address });
+        return await SignInAsync(http, login with { Address = emailUrl ?? login.Address });
     }
 
     private static async Task<IResult> ContinueAsync(
@@ -46,8 +46,8 @@ public static class DemoForms
     {
         var caseId = new CaseId(id);
         var isFollowed = FollowedCase.Find(http, caller.Viewer) == caseId;
-        return await bars.FindAsync(caller.Viewer, caseId, isFollowed, caller.Language) is { Seat: { } seat }
-            ? await SignInAsync(http, seat)
+        return await bars.FindAsync(caller.Viewer, caseId, isFollowed, caller.Language) is { Seat: { } login }
+            ? await SignInAsync(http, login)
             : Results.LocalRedirect($"/cases/{caseId}");
     }
 
@@ -61,11 +61,11 @@ public static class DemoForms
         if (
             await signIns.CheckAsync(http, seat.UserName, DemoMode.Password, code: null) is not { Account: { } account }
         )
-            return Results.LocalRedirect(Addresses.With("/sign-in", ("to", seat.Address)));
+            return Results.LocalRedirect(Addresses.WithQuery("/sign-in", ("to", seat.Address)));
         await http
             .RequestServices.GetRequiredService<BrowserSessions>()
             .SignInAsync(http, account, SignInMethod.PasswordAlone);
-        FollowedCase.Keep(http, seat);
+        FollowedCase.Save(http, seat);
         return Results.LocalRedirect(seat.Address);
     }
 }

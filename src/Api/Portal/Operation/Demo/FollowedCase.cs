@@ -6,16 +6,16 @@ namespace Procedures.Api.Portal.Operation.Demo;
 /// <summary>A cookie that names the case for which the demo has signed its visitor in. It is valid only for that account.</summary>
 internal static class FollowedCase
 {
-    private const string Cookie = "demo-case";
+    private const string CookieName = "demo-case";
 
     public static CaseId? Find(HttpContext http, Viewer viewer) =>
-        http.Request.Cookies[Cookie]?.Split(' ') is [var id, var person]
-        && person == viewer.UserName
+        http.Request.Cookies[CookieName]?.Split(' ') is [var id, var userName]
+        && userName == viewer.UserName
         && Guid.TryParse(id, out var followed)
             ? new CaseId(followed)
             : null;
 
-    public static void Keep(HttpContext http, DemoLogin seat)
+    public static void Save(HttpContext http, DemoLogin login)
     {
         var options = new CookieOptions
         {
@@ -23,9 +23,9 @@ internal static class FollowedCase
             HttpOnly = true,
             Secure = http.Request.IsHttps,
         };
-        if (seat.Case is { } followed)
-            http.Response.Cookies.Append(Cookie, $"{followed} {seat.UserName}", options);
+        if (login.Case is { } followed)
+            http.Response.Cookies.Append(CookieName, $"{followed} {login.UserName}", options);
         else
-            http.Response.Cookies.Delete(Cookie, options);
+            http.Response.Cookies.Delete(CookieName, options);
     }
 }

@@ -39,10 +39,10 @@ public abstract class PaperPageBase : PortalPage
     private protected PaperPlace Location =>
         new(new OrganisationId(ShownBook!.Issuer.Id), ShownBook.Book.Series, ShownBook.Book.Begins);
 
-    private protected string Home => Addresses.With("/papers", BookQuery);
+    private protected string BookAddress => Addresses.WithQuery("/papers", BookQuery);
 
     private protected (string, string)[] Trail =>
-        [("/papers", T("Sổ văn bản đi", "Paper register")), (Home, ShownBook!.Book.Name)];
+        [("/papers", T("Sổ văn bản đi", "Paper register")), (BookAddress, ShownBook!.Book.Name)];
 
     private protected string? PostedValue(string name) => Posted.ContainsKey(name) ? Posted[name].ToString() : null;
 
@@ -55,13 +55,13 @@ public abstract class PaperPageBase : PortalPage
 
     /// <summary>Redirects to the book, or shows the form again with its errors.</summary>
     /// <param name="series">the series whose open book was written to; null: the series of the page</param>
-    private protected void Respond(Result<PaperActAnswer> done, string? series = null)
+    private protected void Respond(Result<PaperActAnswer> result, string? series = null)
     {
-        if (done.Refusal is { } refusal)
+        if (result.Refusal is { } refusal)
             Refuse(FormErrors.From(refusal, Language));
         else
             Go(
-                Addresses.With(
+                Addresses.WithQuery(
                     "/papers",
                     [.. series is null ? BookQuery : [BookQuery[0], ("series", series)], ("done", "true")]
                 )

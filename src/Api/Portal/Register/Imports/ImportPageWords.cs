@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Register.Imports;
 internal static class ImportPageWords
 {
     /// <summary>Summarises an import, for example "412 mới, 37 thay đổi, 3 lỗi".</summary>
-    public static string Result(ImportView import, Language language)
+    public static string Summarise(ImportView import, Language language)
     {
         var counts = string.Join(
             ", ",

@@ -19,7 +19,7 @@ public abstract class SeatPageBase : PortalPage
     private protected DateOnly? TypedTo => PostedForm.ParseDate(PostedText("to"));
 
     /// <summary>Returns what was typed into a date field, or its initial date if nothing was posted.</summary>
-    private protected string? DayIn(string name, DateOnly? initial) =>
+    private protected string? DateValueOf(string name, DateOnly? initial) =>
         Posted.Count > 0 ? PostedText(name) : Date(initial);
 
     private protected async Task SaveAsync(SeatChange change, string nextPage)
@@ -34,7 +34,7 @@ public abstract class SeatPageBase : PortalPage
         else if (await Commands.SaveAsync(Viewer, change) is { } refusal)
             Refuse(FormErrors.From(refusal, Language));
         else
-            Go(Addresses.With(nextPage, ("task", BackToTask.KeyIn(Http)), ("done", "saved")));
+            Go(Addresses.WithQuery(nextPage, ("task", BackToTask.ReadTaskKey(Http)), ("done", "saved")));
     }
 
     private bool IsInvalidDate(string name) => PostedText(name) is { } typed && PostedForm.ParseDate(typed) is null;

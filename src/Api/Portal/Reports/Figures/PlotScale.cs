@@ -6,10 +6,10 @@ namespace Procedures.Api.Portal.Reports.Figures;
 internal static class PlotScale
 {
     /// <summary>Returns a round even number that is not less than the given one: 2, 4, 10, 20, 40, 100 …</summary>
-    public static int Top(int most)
+    public static int AxisMaximum(int largestValue)
     {
         var top = 2;
-        for (var step = 0; top < most; step++)
+        for (var step = 0; top < largestValue; step++)
             top = step % 3 == 1 ? top / 2 * 5 : top * 2;
         return top;
     }

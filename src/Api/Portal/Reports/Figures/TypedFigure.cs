@@ -11,9 +11,9 @@ internal sealed record TypedFigure(string Name, string Label, FigureEntry Stored
     /// <summary>No figure of a province is larger than this.</summary>
     private const long MaxFigure = 100_000_000;
 
-    private static readonly Text NoNumber =
+    private static readonly Text NotANumberMessage =
             new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Enter a whole number, such as 1250."),
-        NoSource = new("Đề nghị ghi các số này lấy từ đâu.", "Enter the source of these figures.");
+        MissingSourceMessage = new("Đề nghị ghi các số này lấy từ đâu.", "Enter the source of these figures.");
 
     public StoredInput Input => new(Name, Label, Print(Stored.Number));
 
@@ -46,8 +46,8 @@ internal sealed record TypedFigure(string Name, string Label, FigureEntry Stored
         {
             var text = posted[name].ToString().Trim();
             var source = posted[sourceName].ToString().Trim();
-            var read = TypedNumber.Read(text, language, isWhole: true);
-            var number = read is >= 0 and <= MaxFigure ? (long?)read : null;
+            var parsed = TypedNumber.Read(text, language, isWhole: true);
+            var number = parsed is >= 0 and <= MaxFigure ? (long?)parsed : null;
             var problem = TypedNumber.ProblemOf(text, language, isWhole: true);
             if (problem is NumberProblem.Unclear or NumberProblem.WrongGroups)
                 errors = errors.With(
@@ -55,13 +55,13 @@ internal sealed record TypedFigure(string Name, string Label, FigureEntry Stored
                     $"“{text}”: {TypedNumber.Explain(problem.Value, isWhole: true).In(language)}"
                 );
             else if (text.Length > 0 && number is null)
-                errors = errors.With(name, NoNumber.In(language));
+                errors = errors.With(name, NotANumberMessage.In(language));
             else if (number == stored.Number)
                 continue;
             else if (number is null || source.Length > 0)
                 typed.Add(stored with { Number = number, Source = source });
             else if (errors.GetMessage(sourceName) is null)
-                errors = errors.With(sourceName, NoSource.In(language));
+                errors = errors.With(sourceName, MissingSourceMessage.In(language));
         }
         return (typed.ToImmutable(), errors);
     }

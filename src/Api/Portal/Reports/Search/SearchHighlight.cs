@@ -7,13 +7,13 @@ namespace Procedures.Api.Portal.Reports.Search;
 /// <summary>Renders a text with the search terms highlighted.</summary>
 internal static partial class SearchHighlight
 {
-    /// <param name="typed">from <see cref="SearchWords.Split"/></param>
-    public static RenderFragment Render(string text, string[] typed) =>
+    /// <param name="searchTerms">from <see cref="SearchWords.Split"/></param>
+    public static RenderFragment Render(string text, string[] searchTerms) =>
         builder =>
         {
             foreach (var piece in Word().Split(text))
             {
-                if (SearchWords.Split(piece) is [var word] && typed.Contains(word))
+                if (SearchWords.Split(piece) is [var word] && searchTerms.Contains(word))
                 {
                     builder.OpenElement(0, "mark");
                     builder.AddContent(1, piece);

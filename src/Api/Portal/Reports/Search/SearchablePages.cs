@@ -13,7 +13,7 @@ internal static class SearchablePages
 {
     private static readonly string[] GuideTexts = [.. Guides.Parts.Select(part => TextFolding.Fold(part.Words))];
 
-    private static readonly Entry[] OfEverybody =
+    private static readonly Entry[] PagesForEverybody =
     [
         new("/account/password", new("Đổi mật khẩu", "Change my password")),
         new(ProofPages.SecondFactor, new("Xác thực hai bước", "Two-step verification")),
@@ -29,7 +29,7 @@ internal static class SearchablePages
         new("/work?box=done#notices", new("Lời nhắc và thông báo", "Reminders and notices")),
     ];
 
-    private static readonly Entry[] OfOfficials =
+    private static readonly Entry[] PagesForOfficials =
     [
         new("/work?suggestions=all#suggestions", new("Việc nên làm", "Suggestions")),
         new("/cases?due=late", new("Việc quá hạn, đôn đốc", "Overdue tasks and follow-ups")),
@@ -48,13 +48,13 @@ internal static class SearchablePages
         new("/statistics", new("Báo cáo hồ sơ, báo cáo đã lưu", "Case reports and saved views")),
     ];
 
-    private static readonly Entry[] OfClerks =
+    private static readonly Entry[] PagesForClerks =
     [
         new("/papers", new("Sổ văn bản đi, giữ số, khóa sổ", "Paper register, reserve a number, close a book")),
         new("/papers/issue", new("Ban hành văn bản", "Issue papers")),
     ];
 
-    private static readonly Entry[] OfApprovers =
+    private static readonly Entry[] PagesForApprovers =
     [
         new("/approvals/confirm-account", new("Xác nhận tài khoản", "Confirm an account")),
         new("/approvals/access-log", new("Nhật ký giám sát", "Oversight logs")),
@@ -65,10 +65,10 @@ internal static class SearchablePages
     {
         Entry[] entries =
         [
-            .. OfEverybody,
-            .. viewer.Posts.IsEmpty ? [] : OfOfficials,
-            .. viewer.ManagesPapers() ? OfClerks : [],
-            .. viewer.IsApprover ? OfApprovers : [],
+            .. PagesForEverybody,
+            .. viewer.Posts.IsEmpty ? [] : PagesForOfficials,
+            .. viewer.ManagesPapers() ? PagesForClerks : [],
+            .. viewer.IsApprover ? PagesForApprovers : [],
             .. viewer.Administrator
                 ? Administration.Links.Select(link => new Entry(link.Address, link.Title, link.About))
                 : [],

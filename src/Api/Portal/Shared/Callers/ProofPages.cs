@@ -15,8 +15,8 @@ public static class ProofPages
         viewer switch
         {
             { HasNoPassword: true } => Password,
-            { MustSignInAgain: true } => Addresses.With("/sign-in", ("to", to)),
+            { MustSignInAgain: true } => Addresses.WithQuery("/sign-in", ("to", to)),
             { HasUnconfirmedFactor: true, LacksSecondFactor: false } => Confirmation,
-            _ => Addresses.With(SecondFactor, ("to", to)),
+            _ => Addresses.WithQuery(SecondFactor, ("to", to)),
         };
 }

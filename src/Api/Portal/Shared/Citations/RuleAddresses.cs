@@ -7,8 +7,8 @@ internal static class RuleAddresses
 {
     public static string ForItem(string kind, string key) => $"/rules/{kind}/{Uri.EscapeDataString(key)}";
 
-    public static string ForCasesWithRule(string rule) => Addresses.With("/rules/affected-cases", ("rule", rule));
+    public static string ForCasesWithRule(string rule) => Addresses.WithQuery("/rules/affected-cases", ("rule", rule));
 
     public static string ForCasesWithRegulation(string id) =>
-        Addresses.With("/rules/affected-cases", ("regulation", id));
+        Addresses.WithQuery("/rules/affected-cases", ("regulation", id));
 }

@@ -27,7 +27,7 @@ public static class ExpiredForms
                     http.Features.Set<IAntiforgeryValidationFeature>(new AcceptedToken());
                     return next(http);
                 }
-                if (http.IsCall())
+                if (http.IsProgramCall())
                     http.Response.StatusCode = StatusCodes.Status400BadRequest;
                 else
                     http.Response.Redirect(
@@ -53,7 +53,7 @@ public static class ExpiredForms
                 ? http.Request.Path + http.Request.QueryString
             : Uri.TryCreate(http.Request.Headers.Referer, UriKind.Absolute, out var from) ? from.PathAndQuery
             : null;
-        return Addresses.With("/sign-in", ("to", page), ("old", "1"));
+        return Addresses.WithQuery("/sign-in", ("to", page), ("old", "1"));
     }
 
     /// <summary>

@@ -18,7 +18,7 @@ internal static class FieldLabels
         };
 
     /// <summary>The title of a fold with optional fields: "Thêm: tôn giáo, nơi công tác…".</summary>
-    public static string OfFold(IReadOnlyList<FieldView> fields, Language language)
+    public static string FoldTitle(IReadOnlyList<FieldView> fields, Language language)
     {
         var labels = fields.Select(field => field.Label.LowerFirst()).ToArray();
         var namedCount = Math.Max(

@@ -14,7 +14,7 @@ public static partial class FieldPath
     public static string Name(string path) => "f." + path;
 
     /// <summary>An id for labels and for the links of the error summary.</summary>
-    public static string Id(string path) => "f-" + NotInIds().Replace(path, "-").TrimEnd('-');
+    public static string Id(string path) => "f-" + InvalidIdCharacters().Replace(path, "-").TrimEnd('-');
 
     /// <summary>"sponsors[2].member" → sponsors, 2, member.</summary>
     public static IEnumerable<object> Parts(string path)
@@ -26,7 +26,7 @@ public static partial class FieldPath
     }
 
     [GeneratedRegex("[^A-Za-z0-9_]+")]
-    private static partial Regex NotInIds();
+    private static partial Regex InvalidIdCharacters();
 
     [GeneratedRegex(@"([A-Za-z0-9_-]+)|\[([0-9]{1,4})\]")]
     private static partial Regex Part();

@@ -28,7 +28,7 @@ public static class FormEdits
         };
 
     /// <summary>The value of a button that enters these values. The page's script reads it too.</summary>
-    public static string FillAct(IEnumerable<(string Path, string Value)> values) =>
+    public static string FillButtonValue(IEnumerable<(string Path, string Value)> values) =>
         "fill:" + string.Join(',', values.Select(input => $"{input.Path}={input.Value}"));
 
     private static JsonElement Fill(JsonElement data, string values)
@@ -81,19 +81,19 @@ public static class FormEdits
         var parts = FieldPath.Parts(path).ToArray();
         JsonNode parent = root;
         for (var i = 0; i < parts.Length - 1; i++)
-            parent = Child(parent, parts[i], parts[i + 1] is int);
+            parent = GetOrAddChild(parent, parts[i], parts[i + 1] is int);
         if (parts.Length > 0)
             Set(parent, parts[^1], change);
         return JsonSerializer.SerializeToElement(root);
     }
 
-    private static JsonNode Child(JsonNode parent, object part, bool rows)
+    private static JsonNode GetOrAddChild(JsonNode parent, object part, bool isArray)
     {
         switch (parent, part)
         {
             case (JsonObject row, string name):
                 if (row[name] is not { } existing)
-                    row[name] = existing = rows ? new JsonArray() : new JsonObject();
+                    row[name] = existing = isArray ? new JsonArray() : new JsonObject();
                 return existing;
             case (JsonArray list, int index):
                 while (list.Count <= Math.Min(index, FormReader.MaxRows))

@@ -32,7 +32,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
         };
 
     /// <summary>Adds the errors of <paramref name="other"/>, but only for paths that have no error yet.</summary>
-    public FormErrors And(FormErrors? other) =>
+    public FormErrors MergeWith(FormErrors? other) =>
         this with
         {
             ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(
@@ -59,7 +59,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
     {
         if (FieldPath.Parts(path).FirstOrDefault() is "dossier")
             return "";
-        var after = Array.FindIndex(AfterFields, part =>
+        var after = Array.FindIndex(PathsAfterFields, part =>
             path == part || path.StartsWith(part + ".", StringComparison.Ordinal)
         );
         if (after >= 0)
@@ -75,7 +75,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
         return sortKey;
     }
 
-    private static readonly string[] AfterFields = ["outcome", "returnTo", "comment"];
+    private static readonly string[] PathsAfterFields = ["outcome", "returnTo", "comment"];
 
     /// <summary>Checks for an error at a field, or in one of its rows or parts.</summary>
     public bool HasAt(string path) =>

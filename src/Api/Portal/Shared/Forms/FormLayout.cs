@@ -23,7 +23,7 @@ internal sealed record PlacedField(FieldView Field, FieldPlace Place);
 /// <summary>Decides where a form shows each field. A form asks only for what is missing.</summary>
 internal static class FormLayout
 {
-    private const int FewFields = 2;
+    private const int MaxUnfoldedFields = 2;
 
     /// <param name="asksMore">the page has questions besides these fields</param>
     public static IReadOnlyList<PlacedField> Arrange(IEnumerable<FieldView> fields, FormErrors errors, bool asksMore)
@@ -45,7 +45,7 @@ internal static class FormLayout
             .Where(entry => entry.Place != FieldPlace.Absent && entry.Field.Id != StepDay.FieldId)
             .ToArray();
         if (
-            shown.Length <= FewFields
+            shown.Length <= MaxUnfoldedFields
             && shown.All(entry => entry is { Place: FieldPlace.Folded, Field.MayBeDemanded: false })
         )
             return shown;
@@ -84,7 +84,7 @@ internal static class FormLayout
         if (field is not { Type: FieldType.Choice, Required: true, Options: [var only] })
             return field;
         var value = JsonSerializer.SerializeToElement(only.Id);
-        var isOpen = field.Value is null || FormJson.AreSame(field.Value, value);
-        return isOpen ? field with { Value = value, Given = value, ValueWords = only.Label } : field;
+        var canPrefill = field.Value is null || FormJson.AreSame(field.Value, value);
+        return canPrefill ? field with { Value = value, Given = value, ValueWords = only.Label } : field;
     }
 }

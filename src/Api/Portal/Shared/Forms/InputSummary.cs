@@ -16,30 +16,30 @@ internal static class InputSummary
                 field with
                 {
                     Value = typed.Property(field.Id),
-                    ValueWords = typed.Property(field.Id) is { } value ? Words(field, value, language) : null,
+                    ValueWords = typed.Property(field.Id) is { } value ? Describe(field, value, language) : null,
                 }
             ),
         ];
 
-    private static string Words(FieldView field, JsonElement value, Language language) =>
+    private static string Describe(FieldView field, JsonElement value, Language language) =>
         value.ValueKind switch
         {
             JsonValueKind.Array => string.Join(
                 "; ",
-                value.EnumerateArray().Select(item => Words(field, item, language))
+                value.EnumerateArray().Select(item => Describe(field, item, language))
             ),
             JsonValueKind.Object => string.Join(
                 ", ",
                 (field.Fields ?? [])
-                    .Select(column => value.Property(column.Id) is { } part ? Words(column, part, language) : "")
-                    .Where(words => words.Length > 0)
+                    .Select(column => value.Property(column.Id) is { } part ? Describe(column, part, language) : "")
+                    .Where(text => text.Length > 0)
             ),
             JsonValueKind.True => language == Language.English ? "Yes" : "Có",
             JsonValueKind.False => language == Language.English ? "No" : "Không",
-            _ => Plain(field, FormJson.ToText(value)),
+            _ => DescribeScalar(field, FormJson.ToText(value)),
         };
 
-    private static string Plain(FieldView field, string text) =>
+    private static string DescribeScalar(FieldView field, string text) =>
         field.Options?.FirstOrDefault(option => option.Id == text)?.Label
         ?? (field.Type == FieldType.Date && PostedForm.ParseDate(text) is { } day ? day.Print() : text);
 }

@@ -11,7 +11,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 internal static class OutboxPosts
 {
     /// <summary>A form with this field lacks its private fields, which keep the values of the draft.</summary>
-    public const string WithoutPrivate = "_withoutPrivate";
+    public const string WithoutPrivateField = "_withoutPrivate";
 
     private const string ResultHeader = "Form-Result";
     private const string Done = "done";
@@ -42,10 +42,10 @@ internal static class OutboxPosts
         });
 
     /// <summary>Returns what is stored for a repeat of this request: the address, and for an outbox also the result.</summary>
-    public static string Remember(HttpContext http, string address) =>
+    public static string FormatForReplay(HttpContext http, string address) =>
         KeyOf(http) is null ? address : $"{ResultOf(http)} {address}";
 
-    public static void Repeat(HttpContext http, string remembered)
+    public static void Replay(HttpContext http, string remembered)
     {
         if (KeyOf(http) is not null && remembered.Split(' ', 2) is [var result, var address])
         {

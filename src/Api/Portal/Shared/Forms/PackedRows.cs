@@ -10,12 +10,12 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// </summary>
 internal static class PackedRows
 {
-    private const int MaxUnpacked = 16 * 1024 * 1024;
+    private const int MaxUnpackedBytes = 16 * 1024 * 1024;
 
     public static string Name(string path) => "packed." + path;
 
     /// <summary>The name of the hidden input that lists the rows which have their own inputs.</summary>
-    public static string Shown(string path) => "shown." + path;
+    public static string ShownRowsName(string path) => "shown." + path;
 
     public static string Pack(JsonElement rows)
     {
@@ -35,7 +35,7 @@ internal static class PackedRows
             );
             using var json = new MemoryStream();
             var buffer = new byte[16_384];
-            for (int read; json.Length < MaxUnpacked && (read = deflate.Read(buffer)) > 0; )
+            for (int read; json.Length < MaxUnpackedBytes && (read = deflate.Read(buffer)) > 0; )
                 json.Write(buffer, 0, read);
             using var document = JsonDocument.Parse(json.ToArray(), new() { AllowDuplicateProperties = false });
             var rows = document.RootElement.EnumerateArray().Take(FormReader.MaxRows + 1);

@@ -38,8 +38,8 @@ public static class PostedForm
         if (field.Type is FieldType.MultiChoice or FieldType.File)
         {
             var chosen = typed
-                .Where(word => !string.IsNullOrWhiteSpace(word))
-                .Select(word => (JsonNode?)JsonValue.Create(word))
+                .Where(item => !string.IsNullOrWhiteSpace(item))
+                .Select(item => (JsonNode?)JsonValue.Create(item))
                 .ToArray();
             return chosen.Length > 0 ? new JsonArray(chosen) : null;
         }
@@ -62,25 +62,25 @@ public static class PostedForm
     /// <summary>Reads one value for each part of a field: votes by grade, points by criterion.</summary>
     private static JsonObject? ReadParts(FieldView field, IEnumerable<string> parts, IFormCollection form, string path)
     {
-        var read = new JsonObject();
+        var values = new JsonObject();
         foreach (var part in parts)
             // a checkbox is preceded by a hidden input with "no", so the last value counts
             if (
                 (form[FieldPath.Name(FieldPath.Under(path, part))].LastOrDefault() ?? "").Trim() is
                 { Length: > 0 } typed
             )
-                read[part] = typed switch
+                values[part] = typed switch
                 {
                     "true" => true,
                     "false" => false,
                     _ => FormNumbers.ToSend(typed, field.Language, field.Whole),
                 };
-        return read.Count > 0 ? read : null;
+        return values.Count > 0 ? values : null;
     }
 
     private static JsonArray? ReadRows(FieldView field, IFormCollection form, string path)
     {
-        if (!int.TryParse(form[RowCount(path)], CultureInfo.InvariantCulture, out var count))
+        if (!int.TryParse(form[RowCountName(path)], CultureInfo.InvariantCulture, out var count))
             return null;
         var rows = new JsonArray();
         // A row carries its read-only columns through the form: nothing else says whom it is about.
@@ -89,7 +89,7 @@ public static class PostedForm
         {
             rows = PackedRows.Unpack(packed);
             foreach (
-                var shown in RowWindow.Numbers(form[PackedRows.Shown(path)].ToString()).Where(row => row < rows.Count)
+                var shown in RowWindow.ParseRowNumbers(form[PackedRows.ShownRowsName(path)].ToString()).Where(row => row < rows.Count)
             )
                 rows[shown] = ReadRow(columns, form, FieldPath.Row(path, shown));
             return rows;
@@ -101,7 +101,7 @@ public static class PostedForm
     }
 
     /// <summary>The hidden input that says how many rows of a repeat the page showed.</summary>
-    public static string RowCount(string path) => "rows." + path;
+    public static string RowCountName(string path) => "rows." + path;
 
     public static DateOnly? ParseDate(string? text) => TypedDay.Read(text);
 }

@@ -37,14 +37,14 @@ internal sealed class RefusedFormCookie(IDataProtectionProvider protection)
         var text = WebEncoders.Base64UrlEncode(ProtectorFor(http, account).Protect(packed.ToArray()));
         if (text.Length > MaxCookieLength)
             return false;
-        cookies.AppendResponseCookie(http, CookieOf(http), text, Options(http));
+        cookies.AppendResponseCookie(http, CookieName(http), text, Options(http));
         return true;
     }
 
     /// <summary>Returns the form that was last refused on this page, only to the account that typed it.</summary>
     public (IFormCollection Form, FormErrors Errors)? Read(HttpContext http, string account)
     {
-        if (cookies.GetRequestCookie(http, CookieOf(http)) is not { Length: > 0 } text)
+        if (cookies.GetRequestCookie(http, CookieName(http)) is not { Length: > 0 } text)
             return null;
         try
         {
@@ -67,15 +67,15 @@ internal sealed class RefusedFormCookie(IDataProtectionProvider protection)
 
     public void Clear(HttpContext http)
     {
-        if (http.Request.Cookies.ContainsKey(CookieOf(http)))
-            cookies.DeleteCookie(http, CookieOf(http), Options(http));
+        if (http.Request.Cookies.ContainsKey(CookieName(http)))
+            cookies.DeleteCookie(http, CookieName(http), Options(http));
     }
 
     /// <summary>
     /// The cookie's name includes the depth of the path. A page also receives the cookies of its parent pages, and if
     /// two cookies have the same name, only one is read.
     /// </summary>
-    private static string CookieOf(HttpContext http) => $"typed{http.Request.Path.Value.AsSpan().Count('/')}";
+    private static string CookieName(HttpContext http) => $"typed{http.Request.Path.Value.AsSpan().Count('/')}";
 
     /// <summary>Binds the cookie to account and path, so that a cookie of a parent page or of an earlier user cannot be read.</summary>
     private IDataProtector ProtectorFor(HttpContext http, string account) =>

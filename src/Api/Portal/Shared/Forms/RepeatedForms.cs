@@ -18,7 +18,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 {
     public const string TokenField = "__RequestVerificationToken";
 
-    private const string HasActed = "form-has-acted";
+    private const string HasActedKey = "form-has-acted";
 
     /// <summary>
     /// Records that the form has taken effect, although the response is a page instead of a redirect. That page is not
@@ -27,16 +27,16 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
     public static void ShowOnce(HttpContext http)
     {
         http.Response.Headers.CacheControl = "no-store";
-        http.Items[HasActed] = true;
+        http.Items[HasActedKey] = true;
     }
 
     /// <summary>
     /// Records that the form has not taken effect, although the response is a redirect, so it may be sent again.
     /// </summary>
-    public static void AllowAgain(HttpContext http) => http.Items[HasActed] = false;
+    public static void AllowAgain(HttpContext http) => http.Items[HasActedKey] = false;
 
     /// <summary>The pages of signing in and out are left out, because their answers set cookies.</summary>
-    public static bool Guards(Endpoint endpoint) =>
+    public static bool IsGuarded(Endpoint endpoint) =>
         endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null
         && endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null;
 
@@ -57,7 +57,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         if (await forms.BeginAsync(submission, http.RequestAborted) is { } first)
         {
             if (first.Address is { } address)
-                OutboxPosts.Repeat(http, address);
+                OutboxPosts.Replay(http, address);
             else
                 http.Response.StatusCode = StatusCodes.Status409Conflict;
             return;
@@ -77,8 +77,8 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 
     private async Task RecordResultAsync(HttpContext http, FormSubmission submission)
     {
-        var address = http.Response.Headers.Location is [{ } location] ? OutboxPosts.Remember(http, location) : null;
-        var hasActed = http.Items[HasActed] as bool? ?? address is not null;
+        var address = http.Response.Headers.Location is [{ } location] ? OutboxPosts.FormatForReplay(http, location) : null;
+        var hasActed = http.Items[HasActedKey] as bool? ?? address is not null;
         try
         {
             await (hasActed ? forms.EndAsync(submission, address) : forms.ForgetAsync(submission));
@@ -94,7 +94,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
     private async Task<FormSubmission?> SubmissionOfAsync(HttpContext http)
     {
         var request = http.Request;
-        var isGuarded = HttpMethods.IsPost(request.Method) && http.GetEndpoint() is { } page && Guards(page);
+        var isGuarded = HttpMethods.IsPost(request.Method) && http.GetEndpoint() is { } page && IsGuarded(page);
         if (!isGuarded || !request.HasFormContentType || FormTimestamps.Find(http) is not { } openedAt)
             return null;
 

@@ -27,7 +27,7 @@ internal static class RowErrors
             if (RowAt(path, list.Id) is not { } row)
                 byPath[path] = sentences;
             else if (!omitted.Contains(row))
-                byPath[path] = [.. sentences.Select(sentence => $"{NameOf(rows, row).In(language)} – {sentence}")];
+                byPath[path] = [.. sentences.Select(sentence => $"{RowLabel(rows, row).In(language)} – {sentence}")];
         }
         var named = errors with { ByPath = byPath };
         var more = new Text(
@@ -37,7 +37,7 @@ internal static class RowErrors
         return omitted.Count == 0 ? named : named.With(list.Id, more.In(language));
     }
 
-    private static Text NameOf(JsonElement rows, int row) =>
+    private static Text RowLabel(JsonElement rows, int row) =>
         rows.EnumerateArray().ElementAtOrDefault(row).Property(RowImport.FileRow) is { } inFile
             ? new($"Dòng {row + 1} (dòng {inFile} của tệp)", $"Row {row + 1} (row {inFile} of the file)")
             : new($"Dòng {row + 1}", $"Row {row + 1}");

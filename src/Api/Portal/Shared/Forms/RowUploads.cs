@@ -10,7 +10,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>The files that come with a form to fill its lists. They are read and not kept.</summary>
 internal sealed class RowUploads(CaseClock clock)
 {
-    private const int FewRows = 10;
+    private const int MaxShortListRows = 10;
     public const int MaxRowsReported = 10;
 
     /// <summary>A form after its files were read.</summary>
@@ -19,26 +19,26 @@ internal sealed class RowUploads(CaseClock clock)
 
     /// <summary>The address of the page with what <see cref="RowImportReport"/> reports about a file.</summary>
     /// <param name="check">what the page checks when it opens</param>
-    public static string Report(string page, string check, ImportedRows rows) =>
-        Addresses.With(
+    public static string ReportAddress(string page, string check, ImportedRows rows) =>
+        Addresses.WithQuery(
             page,
             ("checked", check),
             ("read", $"{rows.Read}"),
             ("without", string.Join(',', rows.Missing)),
-            ("hidden", Listed(rows.Hidden)),
-            ("skipped", Listed(rows.Skipped))
+            ("hidden", JoinRowNumbers(rows.Hidden)),
+            ("skipped", JoinRowNumbers(rows.Skipped))
         );
 
     /// <summary>Includes one extra number, so that the page knows that the list is truncated.</summary>
-    private static string Listed(IEnumerable<int> rows) => string.Join(',', rows.Take(MaxRowsReported + 1));
+    private static string JoinRowNumbers(IEnumerable<int> rows) => string.Join(',', rows.Take(MaxRowsReported + 1));
 
-    public static string File(string path) => "rows-file." + path;
+    public static string FileInputName(string path) => "rows-file." + path;
 
-    public static string Replaces(string path) => "rows-replace." + path;
+    public static string ReplaceInputName(string path) => "rows-replace." + path;
 
     /// <summary>True for a list that may grow long, and whose columns can all be typed in a spreadsheet.</summary>
     public static bool CanImport(FieldView field) =>
-        field is { ReadOnly: false, Ballot: null, Fields: { Count: > 1 } columns, MaxItems: null or > FewRows }
+        field is { ReadOnly: false, Ballot: null, Fields: { Count: > 1 } columns, MaxItems: null or > MaxShortListRows }
         && columns.All(column =>
             column.ReadOnly
             || column.Type switch
@@ -72,14 +72,14 @@ internal sealed class RowUploads(CaseClock clock)
     /// <returns>null if the user neither chose a file for this list nor asked to read one</returns>
     private async Task<Result<ImportedRows>?> ReadAsync(JsonElement data, FieldView list, IFormCollection form)
     {
-        if (form.Files.GetFile(File(list.Id)) is not { } file)
+        if (form.Files.GetFile(FileInputName(list.Id)) is not { } file)
         {
             if (form["act"] == $"read-rows:{list.Id}")
                 return new Refusal("invalid", "Đề nghị chọn tệp.", "Choose a file.");
             return null;
         }
         var present = data.Property(list.Id) is { } rows ? JsonArray.Create(rows)! : [];
-        var kept = form.ContainsKey(Replaces(list.Id)) ? [] : present;
+        var kept = form.ContainsKey(ReplaceInputName(list.Id)) ? [] : present;
         await using var content = file.OpenReadStream();
         var imported = await RowImport.ReadAsync(list, kept, content, clock.Today);
         if (!imported.IsRefused)

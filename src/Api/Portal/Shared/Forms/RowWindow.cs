@@ -18,9 +18,9 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
         repeat is { Fields: { } columns, Value: { ValueKind: JsonValueKind.Array } rows }
         && rows.GetArrayLength() > Math.Max(Size, MaxCells / Math.Max(1, columns.Count));
 
-    public static string SearchBox(string path) => "find." + path;
+    public static string SearchBoxName(string path) => "find." + path;
 
-    public static RowWindow Read(IQueryCollection query) => new(query["list"], Numbers(query["rows"].ToString()));
+    public static RowWindow Read(IQueryCollection query) => new(query["list"], ParseRowNumbers(query["rows"].ToString()));
 
     /// <summary>Returns the page that contains a row.</summary>
     public static RowWindow Around(string list, int row) =>
@@ -30,7 +30,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
     /// Returns the rows to show after a button was clicked. Pressing Enter in the search box triggers the form's first
     /// button.
     /// </summary>
-    public static RowWindow After(IFormCollection form, IEnumerable<FieldView> fields, JsonElement data)
+    public static RowWindow AfterButton(IFormCollection form, IEnumerable<FieldView> fields, JsonElement data)
     {
         var lists = fields
             .Where(field => field.Fields is not null)
@@ -43,8 +43,8 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
             return Around(list.Id, list.Value!.Value.GetArrayLength() - 1);
         if (list is not null && act is ["show-rows" or "leave-out", _, var number] && int.TryParse(number, out var row))
             return Around(list.Id, Math.Min(row, list.Value!.Value.GetArrayLength() - 1));
-        var searched = lists.FirstOrDefault(field => !string.IsNullOrWhiteSpace(form[SearchBox(field.Id)]));
-        return searched is null ? First : Search(searched, form[SearchBox(searched.Id)].ToString());
+        var searched = lists.FirstOrDefault(field => !string.IsNullOrWhiteSpace(form[SearchBoxName(field.Id)]));
+        return searched is null ? First : Search(searched, form[SearchBoxName(searched.Id)].ToString());
     }
 
     private static RowWindow Search(FieldView list, string words)
@@ -72,7 +72,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
                 new Dictionary<string, string?> { ["list"] = List, ["rows"] = string.Join(',', Rows) }
             );
 
-    internal static int[] Numbers(string text) =>
+    internal static int[] ParseRowNumbers(string text) =>
         [
             .. text.Split(',')
                 .Select(part => int.TryParse(part, out var row) ? row : -1)

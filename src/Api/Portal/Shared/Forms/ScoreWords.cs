@@ -54,16 +54,16 @@ internal static class ScoreWords
             : language.Say("{sum} điểm · cao nhất được xếp {best}", "Score {sum} · highest possible grade: {best}");
 
     /// <summary>Returns what was typed for a line, from either the posted or the stored form of the value.</summary>
-    public static string Typed(JsonElement? value, ScoreLineView line)
+    public static string InputText(JsonElement? value, ScoreLineView line)
     {
         if (value is not { } stored)
             return "";
         if (stored.ValueKind != JsonValueKind.Object)
-            return Plain(stored);
-        return (stored.Property("given") ?? stored).Property(line.Id) is { } points ? Plain(points) : "";
+            return FormatPoints(stored);
+        return (stored.Property("given") ?? stored).Property(line.Id) is { } points ? FormatPoints(points) : "";
     }
 
-    private static string Plain(JsonElement value) =>
+    private static string FormatPoints(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var points)
             ? Language.Vietnamese.Number(points)
             : FormJson.ToText(value);

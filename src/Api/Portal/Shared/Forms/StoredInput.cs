@@ -61,7 +61,7 @@ public sealed record StoredInput(string Name, string Label, string? Value)
             if (!input.IsWatched && typed == LastOf(posted[input.OpenedOnName]))
                 merged[input.Name] = input.Value ?? "";
             else if (input.IsWatched || typed != LastOf(input.Value))
-                conflicts = conflicts.With(input.Name, input.Conflict().In(language));
+                conflicts = conflicts.With(input.Name, input.ConflictMessage().In(language));
             merged[input.OpenedOnName] = input.Value ?? "";
         }
 
@@ -80,7 +80,7 @@ public sealed record StoredInput(string Name, string Label, string? Value)
     /// </summary>
     private static string LastOf(StringValues values) => (values.LastOrDefault() ?? "").ReplaceLineEndings("\n").Trim();
 
-    private Text Conflict()
+    private Text ConflictMessage()
     {
         var change = (Words, Value) switch
         {

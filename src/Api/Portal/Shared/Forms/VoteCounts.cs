@@ -21,7 +21,7 @@ internal static class VoteCounts
         // a poll's ballot may have several names or none, so its votes imply nothing
         if (!Has(Present) || Has(PollFields.Summoned))
             return fields;
-        var isFormOpen = fields.Any(field => field is { Id: Form, Value: null, Options.Count: > 1 });
+        var isVotingFormUndecided = fields.Any(field => field is { Id: Form, Value: null, Options.Count: > 1 });
         return
         [
             .. fields.Select(field => field.Id is Issued or Collected or Valid or NoOpinion ? Optional(field) : field),
@@ -35,7 +35,7 @@ internal static class VoteCounts
                 Required = false,
                 MayBeDemanded = true,
                 Follows = false,
-                Shown = count.Shown || isFormOpen,
+                Shown = count.Shown || isVotingFormUndecided,
                 Help = (count.Id == NoOpinion ? AbstentionHelp : BallotHelp).In(language),
             };
     }

@@ -6,7 +6,7 @@ public static class ApiCalls
     public static bool IsApi(this HttpContext http) => IsApi(http.Request.Path);
 
     /// <summary>Checks whether a program is calling: the API, the hubs beside it, or the metrics.</summary>
-    public static bool IsCall(this HttpContext http) =>
+    public static bool IsProgramCall(this HttpContext http) =>
         http.IsApi()
         || http.Request.Path.StartsWithSegments("/elsa", StringComparison.Ordinal)
         || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal);

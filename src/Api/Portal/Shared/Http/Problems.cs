@@ -115,12 +115,12 @@ public static class Problems
     public static ProblemHttpResult Create(
         Refusal refusal,
         HttpContext http,
-        IReadOnlyDictionary<string, object?>? more = null
+        IReadOnlyDictionary<string, object?>? extraFields = null
     )
     {
         var language = http.Language();
         var sentence = refusal.Sentence.In(language);
-        var extensions = new Dictionary<string, object?>(more ?? ImmutableDictionary<string, object?>.Empty)
+        var extensions = new Dictionary<string, object?>(extraFields ?? ImmutableDictionary<string, object?>.Empty)
         {
             ["code"] = refusal.Code,
         };
@@ -139,7 +139,7 @@ public static class Problems
     }
 
     /// <summary>Returns the refusal for a status code that the framework has set without a body.</summary>
-    public static Refusal OfStatus(HttpContext http) =>
+    public static Refusal RefusalForStatus(HttpContext http) =>
         http.Response.StatusCode switch
         {
             StatusCodes.Status400BadRequest => Refusals.BadRequest,

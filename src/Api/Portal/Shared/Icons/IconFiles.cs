@@ -8,20 +8,20 @@ namespace Procedures.Api.Portal.Shared.Icons;
 /// </summary>
 internal static partial class IconFiles
 {
-    private const string Frame = """
+    private const string SvgAttributes = """
         class="icon" viewBox="0 0 24 24" aria-hidden="true"
         """;
 
     private static readonly FrozenDictionary<string, string> Shapes = Read().ToFrozenDictionary();
     private static readonly FrozenDictionary<string, string> Elements = Shapes.ToFrozenDictionary(
         icon => icon.Key,
-        icon => $"<svg {Frame}>{icon.Value}</svg>"
+        icon => $"<svg {SvgAttributes}>{icon.Value}</svg>"
     );
 
-    public static string Drawing(string name) => Shapes[name];
+    public static string ShapesOf(string name) => Shapes[name];
 
     /// <summary>The whole element. A page has dozens, so each is put together only once.</summary>
-    public static string Framed(string name) => Elements[name];
+    public static string SvgOf(string name) => Elements[name];
 
     public static bool Has(string name) => Shapes.ContainsKey(name);
 
@@ -35,10 +35,10 @@ internal static partial class IconFiles
         )
         {
             using var reader = new StreamReader(assembly.GetManifestResourceStream(resource)!);
-            yield return new(resource["icon:".Length..], Inside().Match(reader.ReadToEnd()).Groups[1].Value.Trim());
+            yield return new(resource["icon:".Length..], SvgContent().Match(reader.ReadToEnd()).Groups[1].Value.Trim());
         }
     }
 
     [GeneratedRegex(@"<svg[^>]*>(.*)</svg>", RegexOptions.Singleline)]
-    private static partial Regex Inside();
+    private static partial Regex SvgContent();
 }

@@ -21,15 +21,15 @@ internal static class LastInbox
     /// <summary>Remembers the filter of this request. The Waiting and Done tabs clear it.</summary>
     public static void Remember(HttpContext http, string box)
     {
-        var filter = Addresses.With("", [.. Parameters.Select(name => (name, (string?)http.Request.Query[name]))]);
-        var hasOwnWork = box == InboxQueries.Mine;
+        var filter = Addresses.WithQuery("", [.. Parameters.Select(name => (name, (string?)http.Request.Query[name]))]);
+        var isMyTasksTab = box == InboxQueries.Mine;
         var options = new CookieOptions
         {
             SameSite = SameSiteMode.Lax,
             HttpOnly = true,
             Secure = http.Request.IsHttps,
         };
-        if (hasOwnWork && filter.Length > 0)
+        if (isMyTasksTab && filter.Length > 0)
             http.Response.Cookies.Append(Cookie, AccountOf(http) + filter, options);
         else if (http.Request.Cookies.ContainsKey(Cookie))
             http.Response.Cookies.Delete(Cookie, options);
@@ -41,19 +41,19 @@ internal static class LastInbox
     public static string WithFilter(this HttpContext http, string address)
     {
         var path = http.Request.Path;
-        var isAtWork =
+        var isDuringOrAfterStep =
             path.StartsWithSegments("/work-items")
             || path.StartsWithSegments("/work/sheets")
             || http.Request.Query["done"].ToString() is "completed" or "confirm";
-        return address == Unfiltered && isAtWork ? AddressOf(http) : address;
+        return address == Unfiltered && isDuringOrAfterStep ? AddressOf(http) : address;
     }
 
-    public static InboxQuery QueryOf(HttpContext http, SearchProtector words)
+    public static InboxQuery QueryOf(HttpContext http, SearchProtector searchProtector)
     {
         var filter = new QueryCollection(QueryHelpers.ParseQuery(FilterOf(http)));
         var query = new InboxQuery(
             Box: InboxQueries.Mine,
-            Q: words.Open(filter["s"]),
+            Q: searchProtector.Open(filter["s"]),
             Only: filter["only"],
             Step: filter["step"],
             Organisation: int.TryParse(filter["organisation"], CultureInfo.InvariantCulture, out var id) ? id : null,

@@ -12,16 +12,16 @@ public static class ListAddresses
     public const string From = "from",
         RefusalParameter = "wrong";
 
-    private const string Seal = "s",
+    private const string SealedSearchParameter = "s",
         Cursor = "cursor";
 
-    public static ListFilter FilterOf(this IQueryCollection query, SearchProtector words) =>
+    public static ListFilter FilterOf(this IQueryCollection query, SearchProtector searchProtector) =>
         new(
             query
-                .Where(pair => pair.Key is not (From or RefusalParameter or Seal or Cursor))
+                .Where(pair => pair.Key is not (From or RefusalParameter or SealedSearchParameter or Cursor))
                 .Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString()))
                 .Concat(
-                    words.Open(query[Seal]) is { } searched
+                    searchProtector.Open(query[SealedSearchParameter]) is { } searched
                         ? [KeyValuePair.Create(ListFilter.SearchParameter, (string?)searched)]
                         : []
                 )
@@ -29,12 +29,12 @@ public static class ListAddresses
 
     /// <summary>Returns the address of the workbook for the list that this page shows.</summary>
     /// <param name="extraFilters">filters that are not in the page's address</param>
-    public static string OfPage(
+    public static string ExportAddressOfPage(
         HttpContext http,
         string list,
         IEnumerable<(string Name, string? Value)> extraFilters
     ) =>
-        Addresses.With(
+        Addresses.WithQuery(
             $"/lists/{list}/excel/file",
             [
                 .. extraFilters,

@@ -30,17 +30,17 @@ internal static class UnitAndDays
     public static string AddressAfter(IFormCollection form, string list, params (string Name, string? Value)[] others)
     {
         var isChoosing = form.ContainsKey(Choose);
-        var address = Addresses.With(
+        var address = Addresses.WithQuery(
             list,
-            [.. others, (Unit, isChoosing ? null : form[Unit].ToString()), Day(First), Day(Last)]
+            [.. others, (Unit, isChoosing ? null : form[Unit].ToString()), DayParameter(First), DayParameter(Last)]
         );
-        return isChoosing ? Addresses.With("/organisations/choose", ("back", address)) : address;
+        return isChoosing ? Addresses.WithQuery("/organisations/choose", ("back", address)) : address;
 
         // a name typed into the wrong box must not reach the address
-        (string, string?) Day(string name) =>
+        (string, string?) DayParameter(string name) =>
             (
                 name,
-                string.Concat(form[name].ToString().Trim().Take(20).Select(sign => char.IsLetter(sign) ? '?' : sign))
+                string.Concat(form[name].ToString().Trim().Take(20).Select(character => char.IsLetter(character) ? '?' : character))
             );
     }
 }

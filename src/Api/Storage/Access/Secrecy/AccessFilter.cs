@@ -18,24 +18,24 @@ internal static class AccessFilter
         var cases = db.Set<CaseRow>();
         if (scope.IsSystem)
             return cases;
-        var work = Work(db, scope).Select(row => row.CaseId);
-        var named = GrantedExplicitly(db, scope);
+        var casesWithWork = AssignmentsGivingAccess(db, scope).Select(row => row.CaseId);
+        var grantedCases = GrantedExplicitly(db, scope);
         // no path filter for a reader who sees the whole province, so lists are read in their own order and stop at the page's end
         var inUnits = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
-        Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
+        Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.LowestRestrictedClass;
         if (db is PostgresDb && !scope.SeesEverywhere)
         {
             // PostgreSQL answers "in my units, or I have access" by reading every case. Each half of a union has its
             // index.
             var ofUnits = Both(notSecret, inUnits);
-            var circle = scope.HidesRestricted ? work : work.Concat(named);
-            var others = cases.Where(Not(ofUnits)).Where(row => circle.Contains(row.Id));
+            var accessibleCases = scope.HidesRestricted ? casesWithWork : casesWithWork.Concat(grantedCases);
+            var others = cases.Where(Not(ofUnits)).Where(row => accessibleCases.Contains(row.Id));
             return cases.Where(ofUnits).Concat(scope.HidesRestricted ? others.Where(notSecret) : others);
         }
         if (scope.HidesRestricted)
-            return cases.Where(notSecret).Where(Either(inUnits, row => work.Contains(row.Id)));
-        Expression<Func<CaseRow, bool>> inCircle = row => work.Contains(row.Id) || named.Contains(row.Id);
-        return cases.Where(Either(Both(notSecret, inUnits), inCircle));
+            return cases.Where(notSecret).Where(Either(inUnits, row => casesWithWork.Contains(row.Id)));
+        Expression<Func<CaseRow, bool>> hasAccess = row => casesWithWork.Contains(row.Id) || grantedCases.Contains(row.Id);
+        return cases.Where(Either(Both(notSecret, inUnits), hasAccess));
     }
 
     /// <summary>Does for EF Core what <see cref="CaseRows.NotMistaken"/> does in SQL.</summary>
@@ -48,33 +48,33 @@ internal static class AccessFilter
     /// </summary>
     public static IQueryable<CaseId> CasesWithAccess(ProceduresDb db, ReadScope scope) =>
         scope.HidesRestricted
-            ? Work(db, scope)
+            ? AssignmentsGivingAccess(db, scope)
                 .Select(row => row.CaseId)
-                .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.From))
-            : Work(db, scope).Select(row => row.CaseId).Concat(GrantedExplicitly(db, scope));
+                .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.LowestRestrictedClass))
+            : AssignmentsGivingAccess(db, scope).Select(row => row.CaseId).Concat(GrantedExplicitly(db, scope));
 
     /// <summary>Returns the cases that the person may see because their access lists include that person.</summary>
     private static IQueryable<CaseId> GrantedExplicitly(ProceduresDb db, ReadScope scope)
     {
         var person = scope.Person;
         var now = scope.Now;
-        var inspected = scope.InspectionUnits.ToArray();
-        var boards = scope.BoardUnits.ToArray();
+        var inspectionUnits = scope.InspectionUnits.ToArray();
+        var boardUnits = scope.BoardUnits.ToArray();
         var alias = db.Cipher.AliasOf(person);
-        var byPost = inspected.Union(boards).ToArray();
+        var unitsByPost = inspectionUnits.Union(boardUnits).ToArray();
         // a commission's post gives no access to a case in which its holder is involved
         var rows =
-            byPost.Length == 0
+            unitsByPost.Length == 0
                 ? db.Circle.Where(row => row.Person == person)
                 : db.Circle.Where(row =>
                     row.Person == person
                     || (
                         row.Person == null
-                        && byPost.Contains(row.Organisation)
+                        && unitsByPost.Contains(row.Organisation)
                         && (
                             row.Part == AccessGrant.Keeps
-                                ? boards.Contains(row.Organisation)
-                                : inspected.Contains(row.Organisation)
+                                ? boardUnits.Contains(row.Organisation)
+                                : inspectionUnits.Contains(row.Organisation)
                         )
                         && !db.Circle.Any(grant =>
                             grant.CaseId == row.CaseId
@@ -91,7 +91,7 @@ internal static class AccessFilter
         return rows.Select(row => row.CaseId);
     }
 
-    private static IQueryable<WorkItemAssigneeRow> Work(ProceduresDb db, ReadScope scope)
+    private static IQueryable<WorkItemAssigneeRow> AssignmentsGivingAccess(ProceduresDb db, ReadScope scope)
     {
         var rows = db.WorkItemAssignees.Where(row => row.Person == scope.Person);
         foreach (var (role, organisation) in scope.LostPosts)
@@ -105,14 +105,14 @@ internal static class AccessFilter
     public static IQueryable<CaseId> CasesWithRestrictedAccess(ProceduresDb db, ReadScope scope) =>
         scope.HidesRestricted
             ? db.Set<CaseRow>().Where(_ => false).Select(row => row.Id)
-            : Work(db, scope)
+            : AssignmentsGivingAccess(db, scope)
                 .Join(
                     db.WorkItems,
                     row => new { row.CaseId, row.Item },
                     item => new { item.CaseId, item.Item },
                     (row, item) => item
                 )
-                .Where(item => item.Class >= NeedToKnow.From)
+                .Where(item => item.Class >= NeedToKnow.LowestRestrictedClass)
                 .Select(item => item.CaseId)
                 .Concat(GrantedExplicitly(db, scope));
 

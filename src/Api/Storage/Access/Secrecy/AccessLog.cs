@@ -17,7 +17,7 @@ public sealed class ReaderVisit
 internal static class AccessLog
 {
     public const string Counter = "access-log";
-    private const long AnHour = 3_600_000;
+    private const long MillisecondsPerHour = 3_600_000;
 
     public static readonly ChainedLog Chain = new(
         "looks",
@@ -40,9 +40,9 @@ internal static class AccessLog
             async transaction =>
             {
                 var number = await Chain.TakeNumbersAsync(transaction, 1);
-                var hour = reader.Now.Milliseconds - reader.Now.Milliseconds % AnHour;
+                var hour = reader.Now.Milliseconds - reader.Now.Milliseconds % MillisecondsPerHour;
                 await transaction.CommitAsync([
-                    Chain.Adding(number, @case, hour, reader.Person, reader.Now, reader.Now, 1),
+                    Chain.BuildAddCall(number, @case, hour, reader.Person, reader.Now, reader.Now, 1),
                 ]);
                 return number;
             },

@@ -51,7 +51,7 @@ public sealed class Audience
         var scope = ReadScope.Create(person, reference.Directory, now.Day) with { Now = now };
         if (state.Circle is not null)
         {
-            var steps = CaseVisibility.StepsOf(state, scope, reference.Definitions);
+            var steps = CaseVisibility.VisibleStepsOf(state, scope, reference.Definitions);
             return steps is not null && (steps.Count == 0 || step is null || steps.Contains(step));
         }
         var secrets = Secrets.Find(state, Redaction.VersionsOf(state, reference.Definitions));

@@ -25,16 +25,16 @@ public sealed class CaseAccessStore(IDatabase database)
     );
 
     // the bodies that handle a case now; for a closed case, those that handled it at its end
-    private const string Handling = $"""
+    private const string HandlingBodies = $"""
         circle k join {CaseRows.ForSystem} c on c.id = k.case_id
         where k.part not in ('{AccessGrant.Asked}', '{AccessGrant.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2:long))
         """;
     private static readonly Statement ReadPosts = new(
-        $"select k.role, k.organisation from {Handling} and k.case_id = $1:case"
+        $"select k.role, k.organisation from {HandlingBodies} and k.case_id = $1:case"
     );
     private static readonly Statement ReadHandled = new(
         $"""
-        select distinct c.id, c.number, c.opened_at, c.closed_at, k.role from {Handling}
+        select distinct c.id, c.number, c.opened_at, c.closed_at, k.role from {HandlingBodies}
         and k.organisation = $1:int and c.{ByClass.NeedToKnow}
         and not exists (select 1 from circle i where i.case_id = c.id and i.person in ($3:int, $4:int) and i.part = '{AccessGrant.Involved}')
         """
@@ -51,7 +51,7 @@ public sealed class CaseAccessStore(IDatabase database)
     );
 
     /// <summary>Every past and present row of the access list, newest first. Some rows exclude an involved person.</summary>
-    public async Task<ImmutableArray<AccessGrant>> PeopleAsync(CaseId id, CancellationToken cancel = default) =>
+    public async Task<ImmutableArray<AccessGrant>> ListGrantsAsync(CaseId id, CancellationToken cancel = default) =>
         [
             .. await database.ListAsync(
                 ReadAccessList.With(id),
@@ -91,14 +91,14 @@ public sealed class CaseAccessStore(IDatabase database)
             cancel
         );
         return handling.Exists(body =>
-            posts.Any(post => post.Organisation == body.Organisation && roles.Heads(post.Role, body.Role))
+            posts.Any(post => post.Organisation == body.Organisation && roles.IsHeadOf(post.Role, body.Role))
         );
     }
 
     /// <summary>
     /// Returns the cases whose handling body a person heads through this post, except those in which that person is involved.
     /// </summary>
-    public async Task<IEnumerable<OverseenCase>> HeadedByAsync(
+    public async Task<IEnumerable<OverseenCase>> ListHeadedByAsync(
         PersonId head,
         string role,
         OrganisationId organisation,
@@ -109,7 +109,7 @@ public sealed class CaseAccessStore(IDatabase database)
         var rows = await database.ListAsync(ReadHandled.With(organisation, now, head, Concealed.Alias(head)), row =>
             (Case: new OverseenCase(row.Case(0), row.Text(1), row.Instant(2), row.InstantOrNull(3)), Role: row.Text(4))
         );
-        return rows.Where(row => roles.Heads(role, row.Role)).Select(row => row.Case);
+        return rows.Where(row => roles.IsHeadOf(role, row.Role)).Select(row => row.Case);
     }
 
     /// <summary>
@@ -142,7 +142,7 @@ public sealed class CaseAccessStore(IDatabase database)
             && int.TryParse(personText, CultureInfo.InvariantCulture, out var last)
                 ? (ms, last)
                 : (long.MaxValue, 0);
-        size = Cursor.Size(size);
+        size = Cursor.ClampSize(size);
         var accesses = await database.ListAsync<(AccessLogEntry Entry, long Hour)>(
             ReadAccesses.With(id, hour, person, size + 1),
             row => (new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)),

@@ -11,23 +11,23 @@ internal static class CaseVisibility
     /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader has no
     /// access.
     /// </summary>
-    public static IReadOnlyCollection<string>? StepsOf(
+    public static IReadOnlyCollection<string>? VisibleStepsOf(
         CaseState @case,
         ReadScope scope,
         DefinitionCatalogue definitions
     )
     {
-        var rows = @case.Circle!.Values.Where(scope.Matches).ToArray();
+        var grants = @case.Circle!.Values.Where(scope.Matches).ToArray();
         if (
-            rows.Length == 0
+            grants.Length == 0
             || @case.Circle.Values.Any(row => row.As == AccessGrant.Involved && row.Person == scope.Person)
         )
             return null;
-        var visibleSteps = definitions.Find(@case.DefinitionVersion)?.Circle?.Sees;
+        var visibleStepsByStep = definitions.Find(@case.DefinitionVersion)?.Circle?.Sees;
         var steps = new HashSet<string>();
-        foreach (var row in rows)
+        foreach (var row in grants)
         {
-            if (row.Step is not { } step || visibleSteps is null || !visibleSteps.TryGetValue(step, out var shown))
+            if (row.Step is not { } step || visibleStepsByStep is null || !visibleStepsByStep.TryGetValue(step, out var shown))
                 return [];
             steps.UnionWith(shown.Append(step));
         }
@@ -37,18 +37,18 @@ internal static class CaseVisibility
     }
 
     /// <summary>Returns the state as the reader may know it, or null if the reader may not know of the case.</summary>
-    /// <param name="whole">for a case without an access list: whether the reader may see its secret steps</param>
-    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionCatalogue definitions, bool whole)
+    /// <param name="seesSecretSteps">for a case without an access list: whether the reader may see its secret steps</param>
+    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionCatalogue definitions, bool seesSecretSteps)
     {
-        if (scope.IsSystem || (@case.Circle is null && whole))
+        if (scope.IsSystem || (@case.Circle is null && seesSecretSteps))
             return @case;
         if (@case.Circle is null)
             return Redaction.ApplyFor(@case, Redaction.VersionsOf(@case, definitions), scope.Person);
-        return StepsOf(@case, scope, definitions) switch
+        return VisibleStepsOf(@case, scope, definitions) switch
         {
             null => null,
             { Count: 0 } => @case,
-            { } steps => Part(
+            { } steps => LimitToSteps(
                 Redaction.ApplyFor(
                     @case with
                     {
@@ -64,7 +64,7 @@ internal static class CaseVisibility
     }
 
     /// <summary>Removes what the state still holds of other steps: its title, and the events that happened in between.</summary>
-    public static CaseState Part(CaseState state, Confidentiality @class, IReadOnlyCollection<string> steps) =>
+    public static CaseState LimitToSteps(CaseState state, Confidentiality @class, IReadOnlyCollection<string> steps) =>
         state with
         {
             Class = @class,
@@ -77,5 +77,5 @@ internal static class CaseVisibility
         CaseState @case,
         IReadOnlyCollection<string> steps,
         DefinitionCatalogue definitions
-    ) => [.. Redaction.VersionsOf(@case, definitions).Select(version => version.Showing(steps))];
+    ) => [.. Redaction.VersionsOf(@case, definitions).Select(version => version.WithOnlyVisibleSteps(steps))];
 }

@@ -22,5 +22,5 @@ public sealed record FoundCase(
         ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
 
     /// <summary>Returns a version of the case's procedure, with the forms that this case has.</summary>
-    public Definition? FindVersion(string versionId) => Definitions.Find(versionId)?.For(State);
+    public Definition? FindVersion(string versionId) => Definitions.Find(versionId)?.ForCase(State);
 }

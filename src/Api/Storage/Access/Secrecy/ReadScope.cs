@@ -51,7 +51,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
         var posts = directory.PostsOf(person, today).ToArray();
         return new(
             person,
-            [.. posts.Select(post => directory.ReachAt(post.Organisation, today)).Distinct()],
+            [.. posts.Select(post => directory.PathPrefixAt(post.Organisation, today)).Distinct()],
             posts.Any(post => post.Role == Roles.Administrator)
         )
         {
@@ -77,7 +77,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// <summary>Checks whether a row of a case's access list admits the reader: by name, or through a personnel or inspection post.</summary>
     internal bool Matches(AccessGrant row) =>
         !HidesRestricted
-        && row.KnowsAt(Now)
+        && row.GrantsAccessAt(Now)
         && (
             row.Person is { } person
                 ? person == Person && !LostPosts.Contains((row.Role, row.Organisation))
@@ -98,7 +98,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
 
     /// <summary>Which sanctions of a cell's members, or of an organisation, the reader may know.</summary>
     public SanctionVisibility SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
-        IsUnconfirmed ? SanctionVisibility.Nothing : SanctionRights.Compute(place, Person, directory, today);
+        IsUnconfirmed ? SanctionVisibility.Nothing : SanctionRights.GetVisibility(place, Person, directory, today);
 
     public bool Covers(string unitPath) => UnitPaths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
 }

@@ -31,7 +31,7 @@ internal sealed class Redaction
         foreach (var @event in found.Entries.SelectMany(entry => entry.Events))
             redaction.CollectSecrets(@event);
         redaction.CollectSecrets(found.State);
-        var trail = new TokenTrail(secrets, redaction.Before);
+        var trail = new TokenTrail(secrets, redaction.VisibleStepBefore);
         ImmutableArray<CaseEntry> entries =
         [
             .. found.Entries.Select(entry => redaction.Redact(entry, trail)).OfType<CaseEntry>(),
@@ -91,7 +91,7 @@ internal sealed class Redaction
     }
 
     /// <summary>Returns the step from which a case came, skipping secret steps.</summary>
-    private string? Before(string? from)
+    private string? VisibleStepBefore(string? from)
     {
         for (var tries = previousSteps.Count; secrets.HasStep(from); tries--)
             if (tries < 0 || !previousSteps.TryGetValue(from!, out from))
@@ -111,7 +111,7 @@ internal sealed class Redaction
                 ReplaceWhere(
                     state.Visits.RemoveRange(secrets.Steps),
                     visit => secrets.HasStep(visit.From),
-                    visit => visit with { From = Before(visit.From) }
+                    visit => visit with { From = VisibleStepBefore(visit.From) }
                 )
             ),
             Parts = state.Parts?.RemoveRange(secrets.Steps) is { IsEmpty: false } parts ? parts : null,
@@ -129,8 +129,8 @@ internal sealed class Redaction
                 token =>
                     (IsHidden(token) ? token with { Node = secrets.Start, Fault = Secrets.FaultMessage } : token) with
                     {
-                        From = Before(token.From),
-                        Via = Before(token.Via),
+                        From = VisibleStepBefore(token.From),
+                        Via = VisibleStepBefore(token.Via),
                     }
             ),
             Papers = [.. state.Papers.Where(paper => !secrets.HasStep(paper.Step) && !secrets.HasPaper(paper.Code))],
@@ -156,7 +156,7 @@ internal sealed class Redaction
             && visit.By != reader
             && secrets.VisibleOutcome(returned.From, visit.Outcome) is not null
         )
-            return returned with { Reason = secrets.WordsOf(returned.From, visit.Outcome).Vi };
+            return returned with { Reason = secrets.NeutralTextOf(returned.From, visit.Outcome).Vi };
         return returned;
     }
 
@@ -213,7 +213,7 @@ internal sealed class Redaction
             return null;
         if (secret is null)
             return entry with { Events = visible };
-        var words = secrets.WordsOf(secret.Step, secret.Outcome);
+        var words = secrets.NeutralTextOf(secret.Step, secret.Outcome);
         visible = [.. visible.Select(@event => HideReason(@event, secret, words))];
         // the effects of a secret step must not name the person who did it
         return !secrets.HasStep(secret.Step)
@@ -311,7 +311,7 @@ internal sealed class Redaction
     private WorkItemCompleted Redact(WorkItemCompleted done)
     {
         if (secrets.HasStep(done.From))
-            done = done with { From = Before(done.From) };
+            done = done with { From = VisibleStepBefore(done.From) };
         return HasHiddenOutcome(done)
             ? done with
             {
@@ -356,7 +356,7 @@ internal sealed class Redaction
             _ => @event,
         };
 
-        string NeutralReason(string reason) => reason == secret.Comment || secrets.IsLabel(reason) ? words.Vi : reason;
+        string NeutralReason(string reason) => reason == secret.Comment || secrets.IsSecretOutcomeLabel(reason) ? words.Vi : reason;
     }
 
     /// <summary>Returns every version on which the case has run, the current one last.</summary>
@@ -367,6 +367,6 @@ internal sealed class Redaction
                 .Append(state.DefinitionVersion)
                 .Select(definitions.Find)
                 .OfType<Definition>()
-                .Select(version => version.Disclosing(state.Disclosed)),
+                .Select(version => version.WithDisclosedSteps(state.Disclosed)),
         ];
 }

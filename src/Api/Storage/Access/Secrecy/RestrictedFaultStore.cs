@@ -11,7 +11,7 @@ public sealed record RequestedRepair(CaseId Case, int Token, RepairAct Act, stri
 [Singleton]
 public sealed class RestrictedFaultStore(IDatabase database, SettingStore settings, CaseMarks marks)
 {
-    internal const string Key = "repair/";
+    internal const string SettingPrefix = "repair/";
 
     private static readonly Statement ReadFaulty = new(
         $"select id from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and {ByClass.NeedToKnow}"
@@ -24,19 +24,19 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
         var faulty = await database.ListAsync(ReadFaulty.With(), row => marks.Compute(row.Case(0)), cancel);
         var faults = new List<(string, bool)>();
         foreach (var mark in faulty.Order(StringComparer.Ordinal))
-            faults.Add((mark, await settings.GetAsync(Key + mark, cancel) is not null));
+            faults.Add((mark, await settings.GetAsync(SettingPrefix + mark, cancel) is not null));
         return faults;
     }
 
     /// <summary>Stores a repair request. It replaces any earlier request for the case.</summary>
     public Task RequestRepairAsync(RequestedRepair repair) =>
-        settings.SetAsync(Key + marks.Compute(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
+        settings.SetAsync(SettingPrefix + marks.Compute(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
 
     /// <summary>Returns the requested repair, or null if there is none.</summary>
     public async Task<RequestedRepair?> RequestedRepairAsync(string mark) =>
-        await settings.GetAsync(Key + mark) is { } json
+        await settings.GetAsync(SettingPrefix + mark) is { } json
             ? JsonSerializer.Deserialize<RequestedRepair>(json, CaseJson.Options)
             : null;
 
-    public Task ForgetAsync(string mark) => database.WriteAsync([Forget.With(Key + mark)]);
+    public Task ForgetAsync(string mark) => database.WriteAsync([Forget.With(SettingPrefix + mark)]);
 }

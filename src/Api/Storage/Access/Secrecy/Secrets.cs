@@ -29,7 +29,7 @@ internal sealed record Secrets
             .ToImmutableDictionary(same => same.Key, same => same.Last().NeutralName);
         outcomes = all.SelectMany(step =>
                 step.Outcomes.Where(outcome => outcome.Class.IsNeedToKnow())
-                    .Select(outcome => (Key: (step.Id, outcome.Id), Visible: step.InPlaceOf(outcome)))
+                    .Select(outcome => (Key: (step.Id, outcome.Id), Visible: step.PublicOutcomeFor(outcome)))
             )
             .GroupBy(entry => entry.Key)
             .ToImmutableDictionary(same => same.Key, same => (same.Last().Visible.Id, same.Last().Visible.Label));
@@ -102,10 +102,10 @@ internal sealed record Secrets
     public bool HasPaper(string code) => papers.Contains(code);
 
     /// <summary>Checks whether a deadline belongs to a secret step, or to a span that a secret step began.</summary>
-    public bool HasDeadline(string of) => steps.ContainsKey(of) || spans.Contains(of);
+    public bool HasDeadline(string stepOrSpan) => steps.ContainsKey(stepOrSpan) || spans.Contains(stepOrSpan);
 
     /// <summary>Checks whether only secret steps use a rule value, given as "id@version".</summary>
-    public bool HasRule(string used) => rules.Contains(used.Split('@')[0]);
+    public bool HasRule(string ruleVersion) => rules.Contains(ruleVersion.Split('@')[0]);
 
     /// <summary>Checks whether a node only directs the flow. Nobody sees a case at such a node.</summary>
     public bool IsFlowNode(string node) => flowNodes.Contains(node);
@@ -115,13 +115,13 @@ internal sealed record Secrets
         outcomes.TryGetValue((step, outcome), out var substitute) ? substitute.Visible : null;
 
     /// <summary>Returns the text that is shown in place of the reasons given with a secret step or outcome.</summary>
-    public Text WordsOf(string step, string outcome) =>
+    public Text NeutralTextOf(string step, string outcome) =>
         steps.TryGetValue(step, out var neutral) ? neutral : outcomes[(step, outcome)].Words;
 
     public Text NameOf(string step) => steps[step];
 
     /// <summary>Checks whether the text is the name of an outcome. The engine uses that name as the reason when nobody wrote one.</summary>
-    public bool IsLabel(string words) => labels.Contains(words);
+    public bool IsSecretOutcomeLabel(string words) => labels.Contains(words);
 
     private static IEnumerable<string> RulesOf(HumanStep step) =>
         new[] { step.Deadline?.Rule, step.Deadline?.Ladder }

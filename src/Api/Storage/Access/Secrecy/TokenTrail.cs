@@ -15,8 +15,8 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
     private readonly Dictionary<int, string?> hiddenTokens = [];
 
     /// <summary>Tokens and scopes that exist only because of a secret branch, each mapped to the one that would have continued.</summary>
-    private readonly Dictionary<int, int> tokens = [],
-        scopes = [];
+    private readonly Dictionary<int, int> visibleTokenIds = [],
+        visibleScopeIds = [];
 
     public IEnumerable<CaseEvent> Follow(ImmutableArray<CaseEvent> events)
     {
@@ -36,8 +36,8 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
                     yield return new TokenPlaced(
                         token with
                         {
-                            Id = VisibleId(tokens, token.Id),
-                            Scope = VisibleId(scopes, token.Scope),
+                            Id = VisibleId(visibleTokenIds, token.Id),
+                            Scope = VisibleId(visibleScopeIds, token.Scope),
                             From = visibleStepBefore(token.From),
                             Via = hiddenTokens.Remove(token.Id, out var lastVisibleNode) ? lastVisibleNode : token.Via,
                         }
@@ -45,7 +45,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
                     break;
                 case TokenConsumed { Token: var token }:
                     if (!hiddenTokens.Remove(token) && !omitted.Contains(index))
-                        yield return new TokenConsumed(VisibleId(tokens, token));
+                        yield return new TokenConsumed(VisibleId(visibleTokenIds, token));
                     break;
                 case ScopeOpened opened:
                     if (!omitted.Contains(index))
@@ -56,7 +56,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
                         ? new TokenFaulted(token, Secrets.FaultMessage)
                         : faulted with
                         {
-                            Token = VisibleId(tokens, token),
+                            Token = VisibleId(visibleTokenIds, token),
                         };
                     break;
                 case TokenRepaired { To: { } to } repaired when secrets.HasStep(to):
@@ -69,8 +69,8 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
                     if (!hiddenNodes.Contains(node))
                         yield return events[index];
                     break;
-                case WorkItemOpened { Item: var item } when tokens.ContainsKey(item.Token):
-                    yield return new WorkItemOpened(item with { Token = tokens[item.Token] });
+                case WorkItemOpened { Item: var item } when visibleTokenIds.ContainsKey(item.Token):
+                    yield return new WorkItemOpened(item with { Token = visibleTokenIds[item.Token] });
                     break;
                 default:
                     yield return events[index];
@@ -78,7 +78,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
             }
     }
 
-    private static int VisibleId(Dictionary<int, int> others, int id) => others.GetValueOrDefault(id, id);
+    private static int VisibleId(Dictionary<int, int> replacements, int id) => replacements.GetValueOrDefault(id, id);
 
     /// <summary>
     /// Returns the indexes of events that exist only because of a secret branch: the scope of a fork with one visible branch, and the end
@@ -92,23 +92,23 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
             if (events[index] is not ScopeOpened { Scope: var scope })
                 continue;
             var end = index + 1;
-            var open = new List<int>();
+            var visibleBranches = new List<int>();
             for (
                 ;
                 end < events.Length && events[end] is TokenPlaced { Token: var branch } && branch.Scope == scope.Id;
                 end++
             )
                 if (!IsHidden(branch, events, end))
-                    open.Add(branch.Id);
+                    visibleBranches.Add(branch.Id);
             if (
-                open.Count != 1
+                visibleBranches.Count != 1
                 || end - index <= 2
                 || end == events.Length
                 || events[end] is not TokenConsumed { Token: var forked }
             )
                 continue;
-            tokens[open[0]] = VisibleId(tokens, forked);
-            scopes[scope.Id] = VisibleId(scopes, scope.Parent);
+            visibleTokenIds[visibleBranches[0]] = VisibleId(visibleTokenIds, forked);
+            visibleScopeIds[scope.Id] = VisibleId(visibleScopeIds, scope.Parent);
             omitted.UnionWith([index, end]);
         }
         return omitted;

@@ -16,9 +16,9 @@ public sealed record VisibleDefinitions(
 
     public Definition? Find(string versionId)
     {
-        var definition = Catalogue.Find(versionId)?.Disclosing(Disclosed);
+        var definition = Catalogue.Find(versionId)?.WithDisclosedSteps(Disclosed);
         if (definition is null || ShowsSecrets)
             return definition;
-        return (Only is null ? definition : definition.Showing(Only)).ForOutsiders();
+        return (Only is null ? definition : definition.WithOnlyVisibleSteps(Only)).ForOutsiders();
     }
 }

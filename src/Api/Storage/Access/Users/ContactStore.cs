@@ -38,7 +38,7 @@ public sealed class ContactStore(IDatabase database)
     public async Task<Dictionary<PersonId, Contact>> ListAsync(IEnumerable<PersonId> people)
     {
         var found = new Dictionary<PersonId, Contact>();
-        var queries = Reading(people, found);
+        var queries = BuildReadQueries(people, found);
         await database.ReadAllAsync(queries);
         return found;
     }
@@ -47,12 +47,12 @@ public sealed class ContactStore(IDatabase database)
     public Task<List<PersonId>> UsersWithoutEmailAsync() =>
         database.ListAsync(ReadWithoutEmail.With(), row => row.Person(0));
 
-    internal static Query[] Reading(IEnumerable<PersonId> people, Dictionary<PersonId, Contact> into) =>
+    internal static Query[] BuildReadQueries(IEnumerable<PersonId> people, Dictionary<PersonId, Contact> into) =>
         [.. ByPeople.BuildQueries(people, row => into[row.Person(0)] = Read(row))];
 
-    internal static Call SettingEmail(PersonId person, string? email) => PutEmail.With(person, email);
+    internal static Call BuildSetEmailCall(PersonId person, string? email) => PutEmail.With(person, email);
 
-    internal static Call SettingPhone(PersonId person, string? phone) => PutPhone.With(person, phone);
+    internal static Call BuildSetPhoneCall(PersonId person, string? phone) => PutPhone.With(person, phone);
 
     private static Contact Read(Row row) =>
         new(row.Person(0), row.Text(1), row.Organisation(2), row.TextOrNull(3), row.TextOrNull(4), row.Long(5) > 0);

@@ -46,7 +46,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     );
 
     // restricted work is counted only when the viewer is its assignee
-    private static readonly Statement Claimed = new(
+    private static readonly Statement CountClaimed = new(
         $"""
         select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
         where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1
@@ -80,9 +80,9 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     );
 
     private readonly List<Call> calls = [];
-    private readonly List<Call> emails = [];
+    private readonly List<Call> emailChanges = [];
     private readonly List<(IAuditAct, AuditLogEntry)> entries = [];
-    private readonly List<RoutingChange> ofAccounts = [];
+    private readonly List<RoutingChange> accountRoutingChanges = [];
     private readonly List<Position> addedPosts = [];
     private readonly Dictionary<int, DateOnly> postEndDates = [];
     private readonly Dictionary<PersonId, bool> onPaper = [];
@@ -104,7 +104,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             return null;
         bool? repeats = null;
         await transaction.ReadAsync(
-            AuditLog.ReadingEarlierRequest(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash)
+            AuditLog.BuildEarlierRequestQuery(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash)
         );
         return repeats;
     }
@@ -119,13 +119,13 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
 
     /// <summary>Returns a person's account. If there are several, it prefers an enabled one.</summary>
     public Task<Account?> AccountAsync(PersonId person) =>
-        FirstAsync(onAccount => AccountStore.Reading(person, onAccount));
+        FirstAsync(onAccount => AccountStore.BuildReadQuery(person, onAccount));
 
     public Task<Account?> AccountAsync(string userName) =>
-        FirstAsync(onAccount => AccountStore.Reading(userName, onAccount));
+        FirstAsync(onAccount => AccountStore.BuildReadQuery(userName, onAccount));
 
     public Task<Account?> AccountAsync(string issuer, string sub) =>
-        FirstAsync(onAccount => AccountStore.Reading(issuer, sub, onAccount));
+        FirstAsync(onAccount => AccountStore.BuildReadQuery(issuer, sub, onAccount));
 
     public async Task<UsersFound> FindAsync(IEnumerable<PersonId> persons)
     {
@@ -134,12 +134,12 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         var names = new HashSet<string>();
         var shutOut = new HashSet<PersonId>();
         await transaction.ReadAsync([
-            AccountStore.ReadingAll(account =>
+            AccountStore.BuildReadAllQuery(account =>
             {
                 names.Add(account.UserName);
                 accounts.TryAdd(account.Person, account);
             }),
-            AccountStore.ReadingShutOut(clock.Real, person => shutOut.Add(person)),
+            AccountStore.BuildShutOutQuery(clock.Real, person => shutOut.Add(person)),
             .. ReadPeople.BuildQueries(persons, row =>
                 people[row.Person(0)] = (row.Text(1), row.TextOrNull(2), row.TextOrNull(3))
             ),
@@ -155,10 +155,10 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     }
 
     /// <summary>Counts the tasks that a person has claimed from a queue, as far as the viewer may see them.</summary>
-    public async Task<int> ClaimedAsync(PersonId person, PersonId? viewer) =>
-        await transaction.OneAsync(Claimed.With(person, viewer), row => (int)row.Long(0));
+    public async Task<int> CountClaimedAsync(PersonId person, PersonId? viewer) =>
+        await transaction.OneAsync(CountClaimed.With(person, viewer), row => (int)row.Long(0));
 
-    public async Task<bool> IsBarredFromPostAsync(PersonId person, DateOnly from, ReferenceData current)
+    public async Task<bool> IsBarredFromPostAsync(PersonId person, DateOnly from, ReferenceData reference)
     {
         var facts = new FactLoader(transaction.ReadAsync, clock.Now);
         var day = from < clock.Today ? from : clock.Today;
@@ -171,7 +171,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             () => member,
             () => isUnderReview,
             () => sanctions,
-            (rule, on) => current.Rules.GetValue(rule, on, current.Province).Duration.Duration.Amount
+            (rule, on) => reference.Rules.GetValue(rule, on, reference.Province).Duration.Duration.Amount
         );
         return Eligibility.IsBarred(Purpose.Post, from, bars);
     }
@@ -179,19 +179,19 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     public async Task<Dictionary<PersonId, Contact>> ContactsAsync(IEnumerable<PersonId> people)
     {
         var found = new Dictionary<PersonId, Contact>();
-        await transaction.ReadAsync(ContactStore.Reading(people, found));
+        await transaction.ReadAsync(ContactStore.BuildReadQueries(people, found));
         return found;
     }
 
-    public void SetEmail(PersonId person, string? email) => emails.Add(ContactStore.SettingEmail(person, email));
+    public void SetEmail(PersonId person, string? email) => emailChanges.Add(ContactStore.BuildSetEmailCall(person, email));
 
-    public void SetPhone(PersonId person, string? phone) => calls.Add(ContactStore.SettingPhone(person, phone));
+    public void SetPhone(PersonId person, string? phone) => calls.Add(ContactStore.BuildSetPhoneCall(person, phone));
 
-    public void SetMailChoice(PersonId person, MailChoice choice) => calls.Add(MailChoiceStore.Setting(person, choice));
+    public void SetMailChoice(PersonId person, MailChoice choice) => calls.Add(MailChoiceStore.BuildSetCall(person, choice));
 
-    public void Put(Account account) => calls.Add(AccountStore.Putting(account));
+    public void Put(Account account) => calls.Add(AccountStore.BuildSaveCall(account));
 
-    public void KeepPasskeys(Account before, Account after) => calls.Add(PasskeyStore.Keeping(before, after));
+    public void KeepPasskeys(Account before, Account after) => calls.Add(PasskeyStore.BuildKeepCall(before, after));
 
     public void Queue(Call mail) => calls.Add(mail);
 
@@ -263,7 +263,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     public void Put(BodyMember seat) => seats[(seat.Organisation, seat.Body, seat.Person, seat.From)] = seat;
 
     /// <summary>Sets whether a person works on paper.</summary>
-    public void WorksOnPaper(PersonId person, bool on)
+    public void SetWorksOnPaper(PersonId person, bool on)
     {
         if (onPaper.TryAdd(person, on))
             calls.Add(SetOnPaper.With(person, on));
@@ -294,16 +294,16 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         );
     }
 
-    public void Set(string setting, string value) => calls.Add(SettingStore.Setting(setting, value));
+    public void Set(string setting, string value) => calls.Add(SettingStore.BuildSetCall(setting, value));
 
     /// <summary>Requests re-routing because these people have gained or lost an account.</summary>
     public void Reroute(IEnumerable<PersonId> people, Text why)
     {
         ImmutableArray<PersonId> all = [.. people];
         var posts = all.SelectMany(person => Directory.PostsOf(person, clock.Today));
-        ofAccounts.Add(new(RoutingChangeKind.Presence, null, all, why));
+        accountRoutingChanges.Add(new(RoutingChangeKind.Presence, null, all, why));
         foreach (var place in posts.Select(post => post.Organisation).Distinct())
-            ofAccounts.Add(new(RoutingChangeKind.Posts, place, [], why));
+            accountRoutingChanges.Add(new(RoutingChangeKind.Posts, place, [], why));
     }
 
     /// <summary>Adds an entry to the audit log.</summary>
@@ -312,9 +312,9 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     /// <param name="by">null: the server itself</param>
     public async Task CommitAsync(PersonId? by, string byName, Idempotency? idempotency = null)
     {
-        if (emails.Count > 0)
+        if (emailChanges.Count > 0)
         {
-            await transaction.WriteAsync(emails);
+            await transaction.WriteAsync(emailChanges);
             await NewAddresses.UpdateOutboxAsync(transaction, clock);
         }
         var after = DirectoryAfter();
@@ -324,10 +324,10 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             calls.AddRange(seats.Values.Select(RegisterRows.BuildCalls));
         }
         List<RoutingChange> routing = after is not null
-            ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. ofAccounts]
-            : ofAccounts;
-        if (after is not null || ofAccounts.Count > 0)
-            calls.Add(ReferenceDataCache.Invalidating());
+            ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. accountRoutingChanges]
+            : accountRoutingChanges;
+        if (after is not null || accountRoutingChanges.Count > 0)
+            calls.Add(ReferenceDataCache.BuildInvalidateCall());
         if (routing.Sum(change => Math.Max(1, change.People.Length)) > ManyChanges)
             routing =
             [
@@ -343,8 +343,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             ];
         await transaction.CommitAsync([
             .. calls,
-            .. routing.Select(ReroutingStore.Adding),
-            .. await AuditLog.AddingAsync(transaction, clock.Now, by, byName, entries, idempotency),
+            .. routing.Select(ReroutingStore.BuildAddCall),
+            .. await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by, byName, entries, idempotency),
         ]);
     }
 
@@ -365,10 +365,10 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                 absences
             );
 
-    private async Task<Account?> FirstAsync(Func<Action<Account>, Query> reading)
+    private async Task<Account?> FirstAsync(Func<Action<Account>, Query> buildQuery)
     {
         Account? first = null;
-        await transaction.ReadAsync(reading(found => first ??= found));
+        await transaction.ReadAsync(buildQuery(found => first ??= found));
         return first;
     }
 }

@@ -68,7 +68,7 @@ public sealed class UserStore(
     IDataProtectionProvider? protection = null
 )
 {
-    private const string OfPapers = "paper-%";
+    private const string PaperActPattern = "paper-%";
 
     private readonly SealedCursor cursors = new(protection);
 
@@ -101,7 +101,7 @@ public sealed class UserStore(
         if (cursors.Read(filter.Cursor, 1) is [var after])
             rows = rows.Where(row => string.Compare(row.Account.UserName, after) > 0);
 #pragma warning restore CA1309
-        var size = Cursor.Size(filter.Size);
+        var size = Cursor.ClampSize(filter.Size);
         var page = await rows.OrderBy(row => row.Account.UserName).Take(size + 1).ToListAsync(cancel);
         return new(
             [.. page.Take(size).Select(row => ToRow(row.Person, row.Account))],
@@ -154,7 +154,7 @@ public sealed class UserStore(
     )
     {
         await using var db = database.Open();
-        var rows = part is null ? db.AdministrationActs : Concerning(db, part);
+        var rows = part is null ? db.AdministrationActs : ActsConcerning(db, part);
         if (person is { } subject)
             rows = rows.Where(row => row.Person == subject);
         rows = act switch
@@ -168,15 +168,15 @@ public sealed class UserStore(
             && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var before)
         )
             rows = rows.Where(row => row.Number < before);
-        var most = Cursor.Size(size);
-        var page = await rows.OrderByDescending(row => row.Number).Take(most + 1).ToListAsync(cancel);
+        var pageSize = Cursor.ClampSize(size);
+        var page = await rows.OrderByDescending(row => row.Number).Take(pageSize + 1).ToListAsync(cancel);
         return (
-            [.. page.Take(most).Select(EntryOf)],
-            page.Count > most ? Cursor.Write(page[most - 1].Number.ToString(CultureInfo.InvariantCulture)) : null
+            [.. page.Take(pageSize).Select(EntryOf)],
+            page.Count > pageSize ? Cursor.Write(page[pageSize - 1].Number.ToString(CultureInfo.InvariantCulture)) : null
         );
     }
 
-    private IQueryable<AdministrationActRow> Concerning(ProceduresDb db, AuditLogPart part)
+    private IQueryable<AdministrationActRow> ActsConcerning(ProceduresDb db, AuditLogPart part)
     {
         var directory = referenceData.Current.Directory;
         if (part.Committees.Contains(directory.Root))
@@ -215,7 +215,7 @@ public sealed class UserStore(
         return await LatestAsync(
             organisation is { } at
                 ? db.AdministrationActs.Where(row =>
-                    row.Organisation == at && row.Person == default(PersonId) && !EF.Functions.Like(row.Act, OfPapers)
+                    row.Organisation == at && row.Person == default(PersonId) && !EF.Functions.Like(row.Act, PaperActPattern)
                 )
                 : db.AdministrationActs.Where(row => numbers.Contains(row.Number)),
             cancel
@@ -234,7 +234,7 @@ public sealed class UserStore(
             db.AdministrationActs.Where(row =>
                 row.Organisation == issuer
                 && row.Person == default(PersonId)
-                && EF.Functions.Like(row.Act, OfPapers)
+                && EF.Functions.Like(row.Act, PaperActPattern)
                 && row.OtherName == number
             ),
             cancel

@@ -12,14 +12,14 @@ namespace Procedures.Api.Storage.Access.Users;
 public sealed class UserTransactions(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Runs an act in a transaction. Whatever the act does not commit is rolled back.</summary>
-    /// <param name="first">writes rows that are committed or rolled back with the act</param>
-    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act, Func<ITransaction, Task>? first = null) =>
+    /// <param name="writeFirst">writes rows that are committed or rolled back with the act</param>
+    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act, Func<ITransaction, Task>? writeFirst = null) =>
         database.RunAsync(
             async transaction =>
             {
                 await AuditLog.LockAsync(transaction);
-                if (first is not null)
-                    await first(transaction);
+                if (writeFirst is not null)
+                    await writeFirst(transaction);
                 var version = await transaction.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
                 return await act(
                     new UserChanges(

@@ -55,7 +55,7 @@ internal static class DaysBeforeRegister
     /// <summary>
     /// Returns the query for a cell's members on a day, and a function that gives them once it has run.
     /// </summary>
-    public static (Query Query, Func<IEnumerable<(MemberRecord Record, bool HasMail)>> Members) Roll(
+    public static (Query Query, Func<IEnumerable<(MemberRecord Record, bool HasMail)>> Members) BuildRollQuery(
         OrganisationId cell,
         DateOnly day
     )
@@ -68,13 +68,13 @@ internal static class DaysBeforeRegister
 
         IEnumerable<(MemberRecord, bool)> Members()
         {
-            foreach (var ofPerson in rows.GroupBy(row => row.Record.Id))
+            foreach (var personRows in rows.GroupBy(row => row.Record.Id))
             {
-                var first = ofPerson.First();
+                var first = personRows.First();
                 var record =
                     first.From <= day
                         ? first.Record
-                        : Backdated(AsListed([.. ofPerson.Select(row => (row.Record, row.IsAct))]), day);
+                        : Backdated(AsListed([.. personRows.Select(row => (row.Record, row.IsAct))]), day);
                 if (record?.ListedIn(cell) is { } member)
                     yield return (member, first.HasMail);
             }
@@ -109,7 +109,7 @@ internal static class DaysBeforeRegister
                 listed == before
                     ? edited
                     : MemberField
-                        .Differing(before, edited)
+                        .DifferingFields(before, edited)
                         .Aggregate(listed, (record, field) => field.Take(record, edited));
         return listed;
     }

@@ -115,12 +115,12 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     private object? WithTriedCases(object? fact)
     {
-        if (TriedCases is not { Count: > 0 } tried || fact is not ImmutableArray<RelatedCase> related)
+        if (TriedCases is not { Count: > 0 } dryRunStates || fact is not ImmutableArray<RelatedCase> related)
             return fact;
         return related.Select(AsTried).ToImmutableArray();
 
         RelatedCase AsTried(RelatedCase other) =>
-            other.Case is { } stored && tried.TryGetValue(stored.Id, out var state)
+            other.Case is { } stored && dryRunStates.TryGetValue(stored.Id, out var state)
                 ? other with
                 {
                     Case = state,
@@ -155,18 +155,18 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             StaysInsideFact inside => StaysInsideFact.IsTrueOf(
                 (await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)
             ),
-            NextPaperNumberFact next => await PaperBookStore.LastAsync(read, next.Book) + 1,
-            FileFact file => await FileAsync(file.File),
+            NextPaperNumberFact next => await PaperBookStore.LastNumberAsync(read, next.Book) + 1,
+            FileFact file => await TrackFileIfExistsAsync(file.File),
             DraftFact draft => await DraftAsync(draft.WorkItem),
             SharedMeetingFact meeting => await MeetingAsync(meeting),
-            EarlierCasesFact earlier => await EarlierAsync(earlier),
-            WaitingFact waiting => await WaitingAsync(waiting),
+            EarlierCasesFact earlier => await EarlierCasesAsync(earlier),
+            WaitingFact waiting => await WaitingCasesAsync(waiting),
             OtherCaseFact other => (await StoredCases.ReadAsync(read, [other.Case]))[other.Case],
             RecordNumberFact number => await AnyAsync(
                 StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)
             ),
             MemberNumberFact number => await MembersWithNumberAsync(number.Number),
-            KeptRecordsFact records => await KeptRecordQueries.KeptAsync(read, records, now.Day, now),
+            KeptRecordsFact records => await KeptRecordQueries.ReadKeptByAsync(read, records, now.Day, now),
             ScopeFact scope => await ScopeAsync(scope),
             LaunchedFact launched => await LaunchedAsync(launched),
             RelatedFact related => await RelatedCaseLoader.ReadAsync(read, related),
@@ -174,8 +174,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             OverdueFact overdue => await CaseTallies.ReadAsync(read, overdue),
             HistoryFact => (await EntriesAsync(int.MaxValue)).ToImmutableArray(),
             MemberRowsFact rows => (await HistoryAsync(rows.Person)).ToImmutableArray(),
-            StateBeforeFact before => CaseEntry.Fold(await EntriesAsync(before.Event)),
-            NoticeReadersFact readers => await ReadersAsync(readers.Since),
+            StateBeforeFact before => CaseEntry.Replay(await EntriesAsync(before.Event)),
+            NoticeReadersFact readers => await NoticeReadersAsync(readers.Since),
             _ => throw new InvalidOperationException($"There is no loader for {key.GetType().Name}."),
         };
 
@@ -190,7 +190,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     {
         var members = ImmutableArray.CreateBuilder<MemberRecord>();
         var key = SameWords.Normalize(number);
-        foreach (var person in (await HeldNumbers.HoldersAsync(read, HeldNumbers.OfMember, [key]))[key])
+        foreach (var person in (await HeldNumbers.HoldersAsync(read, HeldNumbers.MemberKind, [key]))[key])
             if (MemberHistory.Final(await HistoryAsync(person)) is { } record)
                 members.Add(record);
         return members.ToImmutable();
@@ -242,7 +242,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
                 row =>
                 {
                     if (
-                        (copies.Count == 0 || CoveredDuties.AreIn(copies[^1].Sheet))
+                        (copies.Count == 0 || CoveredDuties.HasCoveredDuties(copies[^1].Sheet))
                         && viewer.CanSeeStep(
                             (Confidentiality)row.Int(2),
                             row.Text(3),
@@ -268,7 +268,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         return CoveredDuties.Choose(meetings.OfType<SharedMeeting>());
     }
 
-    private async Task<ImmutableArray<EarlierCase>> EarlierAsync(EarlierCasesFact fact)
+    private async Task<ImmutableArray<EarlierCase>> EarlierCasesAsync(EarlierCasesFact fact)
     {
         var call = fact.Person is { } person
             ? StepStatements.ReadEarlierOfPerson.With(
@@ -285,7 +285,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         ];
     }
 
-    private async Task<ImmutableArray<WaitingCase>> WaitingAsync(WaitingFact fact)
+    private async Task<ImmutableArray<WaitingCase>> WaitingCasesAsync(WaitingFact fact)
     {
         var call = StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except);
         var cases = await read.ListAsync<WaitingCase>(call, row =>
@@ -310,7 +310,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             JsonElement.Parse(row.DecryptedText(0))
         );
 
-    private async Task<bool> FileAsync(string file)
+    private async Task<bool> TrackFileIfExistsAsync(string file)
     {
         var exists = await AnyAsync(StepStatements.ReadFile.With(file, Case));
         if (exists)
@@ -318,7 +318,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         return exists;
     }
 
-    private async Task<ImmutableHashSet<PersonId>> ReadersAsync(int since) =>
+    private async Task<ImmutableHashSet<PersonId>> NoticeReadersAsync(int since) =>
         [.. await read.ListAsync(StepStatements.ReadNoticeReaders.With(Case, since), row => row.Person(0))];
 
     private Task<List<CaseEntry>> EntriesAsync(int before) =>

@@ -63,12 +63,12 @@ internal sealed class FactPrefetcher(
     }
 
     /// <summary>Adds the facts that the case will need, if they are already read and still valid.</summary>
-    public Facts AddPrefetched(EvaluationPoint point, Asker to, Facts facts, UnwrittenChanges? unwritten = null)
+    public Facts AddPrefetched(EvaluationPoint point, Asker asker, Facts facts, UnwrittenChanges? unwritten = null)
     {
-        foreach (var (by, keys) in learned.GetValueOrDefault(point) ?? [])
+        foreach (var (sampleAsker, keys) in learned.GetValueOrDefault(point) ?? [])
         foreach (var requested in keys)
             if (
-                to.Instead(requested, by) is { } key
+                asker.PredictFact(requested, sampleAsker) is { } key
                 && known.TryGetValue(key, out var value)
                 && unwritten?.Changes(key) != true
             )
@@ -78,6 +78,6 @@ internal sealed class FactPrefetcher(
 
     private IEnumerable<FactKey> KeysOf(EvaluationPoint point, Asker asker) =>
         learned.TryGetValue(point, out var samples)
-            ? samples.SelectMany(sample => sample.Keys.Select(key => asker.Instead(key, sample.By))).OfType<FactKey>()
+            ? samples.SelectMany(sample => sample.Keys.Select(key => asker.PredictFact(key, sample.By))).OfType<FactKey>()
             : [];
 }

@@ -58,7 +58,7 @@ internal static class FactQueries
                 keys.OfType<AccountFact>().Select(account => account.Person),
                 row => accounts.Add(row.Person(0))
             ),
-            .. records.Queries(),
+            .. records.BuildQueries(),
             .. requests.Select(request => request.Query),
         ];
         if (queries.Length > 0)
@@ -119,7 +119,7 @@ internal static class FactQueries
 
     private static (Query, Func<object?>) QueryRoll(RollFact roll)
     {
-        var (query, members) = DaysBeforeRegister.Roll(roll.Cell, roll.On);
+        var (query, members) = DaysBeforeRegister.BuildRollQuery(roll.Cell, roll.On);
         return (query, () => members().Select(AsOnRoll).ToImmutableArray());
 
         static RollMember AsOnRoll((MemberRecord Record, bool HasMail) member) =>
@@ -131,7 +131,7 @@ internal static class FactQueries
 
     private static (Query, Func<object?>) QueryCell(CellFact cell)
     {
-        var (query, members) = DaysBeforeRegister.Roll(cell.Cell, cell.On);
+        var (query, members) = DaysBeforeRegister.BuildRollQuery(cell.Cell, cell.On);
         var records = () => members().Select(member => member.Record);
         return (query, () => records().Where(member => !member.TemporaryHere).ToImmutableArray());
     }
@@ -159,7 +159,7 @@ internal static class FactQueries
                 .Distinct()
                 .ToDictionary(key => key, _ => new List<RegisterRecord>());
 
-        public IEnumerable<Query> Queries() =>
+        public IEnumerable<Query> BuildQueries() =>
             found.Keys.GroupBy(key => key.Kind, key => key.Person).SelectMany(people => QueriesOf(people.Key, people));
 
         public ImmutableArray<RegisterRecord> Answer(RecordsFact fact) => [.. found[(fact.Person!.Value, fact.Kind)]];

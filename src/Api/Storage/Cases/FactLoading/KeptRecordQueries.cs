@@ -17,11 +17,11 @@ internal static class KeptRecordQueries
 
     // The databases have no JSON operator in common. The pattern narrows the rows, and the code compares the number.
     private static readonly Statement ReadKept = new(
-        $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.data like $2:text"
+        $"{OfKind} and r.{RecordRow.DayIndexFilter} and r.data like $2:text"
     );
     public static readonly UnitStatement ReadWithin = new(
         "r.unit_path",
-        isWithin => $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and {isWithin}",
+        isWithin => $"{OfKind} and r.{RecordRow.DayIndexFilter} and r.valid_from >= $2:day and {isWithin}",
         otherParameters: 2
     );
     private static readonly ManyStatement ReadOfPeople = new($"{OfKind} and r.person in ($keys:int)");
@@ -29,14 +29,14 @@ internal static class KeptRecordQueries
 
     private sealed record SubjectRecord(RegisterRecord Record, PersonId? Person, OrganisationId? Organisation);
 
-    public static async Task<ImmutableArray<KeptRecord>> KeptAsync(
+    public static async Task<ImmutableArray<KeptRecord>> ReadKeptByAsync(
         Func<Query[], Task> read,
         KeptRecordsFact fact,
         DateOnly on,
         Instant now
     )
     {
-        var call = ReadKept.With(fact.Kind, $"%\"{KeptRecord.Keeper}\":{fact.Keeper}%");
+        var call = ReadKept.With(fact.Kind, $"%\"{KeptRecord.KeeperField}\":{fact.Keeper}%");
         var similar = await ReadAsync(read, call, fact.EndedBy, on, now);
         return [.. similar.Where(kept => kept.KeptBy == fact.Keeper)];
     }
@@ -49,29 +49,29 @@ internal static class KeptRecordQueries
         Instant now
     )
     {
-        var records = await read.ListAsync(call, StoredOf);
+        var records = await read.ListAsync(call, ReadSubjectRecord);
 
         var people = records.Select(stored => stored.Person).OfType<PersonId>().Distinct().ToArray();
         var places = records.Select(stored => stored.Organisation).OfType<OrganisationId>();
         var members = await FactQueries.ReadAsync(read, [.. people.Select(person => new MemberFact(person, on))], now);
-        var ending = new List<SubjectRecord>();
+        var endingRecords = new List<SubjectRecord>();
         if (endedBy is not null && records.Count > 0)
             await read([
                 .. ReadOfPeople.BuildQueries(
                     people.Select(person => Concealed.PersonOf(endedBy, person)),
-                    row => ending.Add(StoredOf(row)),
+                    row => endingRecords.Add(ReadSubjectRecord(row)),
                     endedBy
                 ),
-                .. ReadOfPlaces.BuildQueries(places, row => ending.Add(StoredOf(row)), endedBy),
+                .. ReadOfPlaces.BuildQueries(places, row => endingRecords.Add(ReadSubjectRecord(row)), endedBy),
             ]);
 
-        var endingOf = ending.ToLookup(stored => (stored.Person, stored.Organisation), stored => stored.Record);
+        var endingRecordsBySubject = endingRecords.ToLookup(stored => (stored.Person, stored.Organisation), stored => stored.Record);
         return
         [
             .. from stored in records
             let member = MemberOf(stored)
             where member is not null || stored.Organisation is not null
-            let record = KeptRecord.EndedBy(stored.Record, endingOf[(stored.Person, stored.Organisation)])
+            let record = KeptRecord.EndedBy(stored.Record, endingRecordsBySubject[(stored.Person, stored.Organisation)])
             orderby record.From, record.Id
             select new KeptRecord(record, member, stored.Organisation),
         ];
@@ -80,7 +80,7 @@ internal static class KeptRecordQueries
             stored.Person is { } person ? (MemberRecord?)members[new MemberFact(person, on)] : null;
     }
 
-    private static SubjectRecord StoredOf(Row row) =>
+    private static SubjectRecord ReadSubjectRecord(Row row) =>
         new(
             new(row.Long(0), row.Text(1), row.Day(2), row.DayOrNull(3), row.DecryptedJson(4), row.TextOrNull(5)),
             row.RevealedPersonOrNull(6),

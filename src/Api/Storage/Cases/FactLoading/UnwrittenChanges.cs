@@ -13,7 +13,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
     private readonly HashSet<CaseId> cases = [];
     private readonly HashSet<string> procedures = [];
     private readonly HashSet<PersonId> subjects = [],
-        people = [];
+        changedPeople = [];
     private readonly HashSet<int> serials = [];
     private UnwrittenChanges[] parts = [];
     private bool changesRegister,
@@ -48,7 +48,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
         foreach (var part in parts)
         {
             all.procedures.UnionWith(part.procedures);
-            all.people.UnionWith(part.people);
+            all.changedPeople.UnionWith(part.changedPeople);
             all.serials.UnionWith(part.serials);
         }
         return all;
@@ -57,12 +57,12 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
     public void Add(Accepted accepted)
     {
         var state = accepted.State;
-        var effects = accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
+        var effects = accepted.Events.OfKind<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
         cases.Add(state.Id);
         procedures.Add(state.Procedure);
         if (state.Subject.Person is { } about)
             subjects.Add(about);
-        foreach (var paper in accepted.Events.Only<PaperIssued>())
+        foreach (var paper in accepted.Events.OfKind<PaperIssued>())
         {
             // each issuer has its own numbers: two cells can both have a number 1
             var name = $"{paper.Paper.Issuer}/{paper.Series}/{paper.Paper.Number}";
@@ -73,7 +73,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
             return;
         changesRegister = true;
         if (state.Subject.Person is { } subject)
-            people.Add(subject);
+            changedPeople.Add(subject);
         else
             changesOtherPeople = true;
         changesOtherPeople |= effects.Any(effect => effect.Of is { } person && person != state.Subject.Person);
@@ -95,9 +95,9 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
             OtherCaseFact other => Has(other.Case),
             PaperNumberFact paper => serials.Contains(PaperNumbers.SerialOf(paper.Number)),
             NextPaperNumberFact or PaperBookFact or LastPaperDaysFact => serials.Count > 0,
-            MemberFact member => changesOtherPeople || people.Contains(member.Person),
+            MemberFact member => changesOtherPeople || changedPeople.Contains(member.Person),
             RecordsFact records => changesRegister
-                && (changesOtherPeople || records.Person is not { } person || people.Contains(person)),
+                && (changesOtherPeople || records.Person is not { } person || changedPeople.Contains(person)),
             RollFact or CellFact or RecordNumberFact or MemberNumberFact or KeptRecordsFact => changesRegister,
             _ => false,
         };

@@ -9,7 +9,7 @@ internal static class Entries
 {
     public const string Columns = "number, at, person, person_name, role, organisation, event_date, payload";
 
-    private static readonly RecentlyParsed<ImmutableArray<CaseEvent>> RecentEvents = new(places: 1_024, packed =>
+    private static readonly RecentlyParsed<ImmutableArray<CaseEvent>> RecentEvents = new(capacity: 1_024, packed =>
         CaseJson.ReadEvents(Packed.Open(packed))
     );
 
@@ -40,7 +40,7 @@ internal static class MemberJson
     /// <summary>
     /// The record is stored encrypted, because it can hold the ethnic origin, a suspension and an expulsion.
     /// </summary>
-    public static Concealed Stored(MemberRecord record) => Concealed.Text(Write(record));
+    public static Concealed ToConcealed(MemberRecord record) => Concealed.Text(Write(record));
 
     /// <summary>Columns: record, valid_from, valid_to, recorded_at, cause.</summary>
     public static MemberRow Read(Row row) =>

@@ -30,7 +30,7 @@ internal static class StepStatements
         "select case_id from open_subjects where procedure = $1:text and subject_key = $2:bytes"
     );
 
-    public static Call ReadingOpenSubject(string procedure, byte[] key) =>
+    public static Call BuildReadOpenSubjectCall(string procedure, byte[] key) =>
         ReadOpenSubject.With(procedure, Concealed.SubjectKey(procedure, key));
 
     public static readonly Statement ReadHash = new(

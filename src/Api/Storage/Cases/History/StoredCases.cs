@@ -19,7 +19,7 @@ internal static class StoredCases
     /// <summary>The number of histories that are held in memory at a time.</summary>
     private const int HistoriesAtOnce = 200;
 
-    private static readonly RecentlyParsed<CaseState> RecentStates = new(places: 256, Parse);
+    private static readonly RecentlyParsed<CaseState> RecentStates = new(capacity: 256, Parse);
 
     /// <summary>Reads a case's entries up to a given number.</summary>
     public static readonly Statement ReadEntries = new(
@@ -120,7 +120,7 @@ internal static class StoredCases
 
     /// <summary>Null when the payload of an entry was destroyed: then nothing can be replayed.</summary>
     public static CaseState? Fold(IReadOnlyCollection<CaseEntry> entries) =>
-        entries.Any(entry => entry.Events.IsEmpty) ? null : CaseEntry.Fold(entries);
+        entries.Any(entry => entry.Events.IsEmpty) ? null : CaseEntry.Replay(entries);
 
     /// <summary>Builds the state of a closed case whose history was destroyed, from its row alone.</summary>
     public static async Task<CaseState> OutlineAsync(Func<Query[], Task> read, CaseId id) =>

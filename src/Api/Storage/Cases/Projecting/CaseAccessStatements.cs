@@ -18,7 +18,7 @@ internal static class CaseAccessStatements
     /// The condition that the person $2, who holds the posts $3, may know of the case $1 at the moment $4. A statement that uses it reads
     /// nothing of a hidden case, so it takes no longer than for an unknown id. A case that passes may still be shown only in part.
     /// </summary>
-    public static readonly string Exists = $"""
+    public static readonly string HasAccessSql = $"""
         exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Unrestricted} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
         or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.part || k.organisation || '|%')))))
         """;
@@ -54,7 +54,7 @@ internal static class CaseAccessStatements
                 row.CaseId,
                 row.Number,
                 row is { Part: AccessGrant.Involved, Person: { } involved }
-                    ? Stored(involved, after, cipher)
+                    ? StoredIdOf(involved, after, cipher)
                     : row.Person,
                 cipher.Encrypt(row.Name),
                 row.Role,
@@ -75,7 +75,7 @@ internal static class CaseAccessStatements
     }
 
     /// <summary>A case that is no longer restricted names its subject. Its rows must not show the alias of that person.</summary>
-    public static IEnumerable<Call> FollowingClass(CaseState before, CaseState after, DataCipher cipher)
+    public static IEnumerable<Call> BuildClassChangeCalls(CaseState before, CaseState after, DataCipher cipher)
     {
         if (!cipher.IsOn || before.Circle is null || before.Class.IsNeedToKnow() == after.Class.IsNeedToKnow())
             return [];
@@ -84,15 +84,15 @@ internal static class CaseAccessStatements
             .Select(row => row.Person)
             .OfType<PersonId>()
             .Select(person =>
-                RenameInvolved.With(after.Id, Stored(person, before, cipher), Stored(person, after, cipher))
+                RenameInvolved.With(after.Id, StoredIdOf(person, before, cipher), StoredIdOf(person, after, cipher))
             );
     }
 
-    private static PersonId Stored(PersonId involved, CaseState @case, DataCipher cipher) =>
+    private static PersonId StoredIdOf(PersonId involved, CaseState @case, DataCipher cipher) =>
         @case.Class.IsNeedToKnow() ? cipher.AliasOf(involved) : involved;
 
-    /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="Exists"/>.</summary>
-    public static string PostsOf(ReadScope scope) =>
+    /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="HasAccessSql"/>.</summary>
+    public static string EncodePosts(ReadScope scope) =>
         string.Concat([
             .. scope.InspectionUnits.Select(at => $"|{AccessGrant.Inspects}{at}|"),
             .. scope.BoardUnits.Select(at => $"|{AccessGrant.Keeps}{at}|"),

@@ -71,7 +71,7 @@ public static class Projection
         moved |=
             before is not null && (before.DefinitionVersion != after.DefinitionVersion || before.Class != after.Class);
         var formerAssignees = new List<(int, PersonId)>();
-        var firstUndone = TakenBackBy(entry);
+        var firstUndone = FirstEntryUndoneBy(entry);
         var items = new List<WorkItemRow>();
         var assignees = new List<WorkItemAssigneeRow>();
         foreach (var (id, item) in AffectedItems(before, after, entry))
@@ -117,10 +117,10 @@ public static class Projection
             deadlines.DrainToImmutable(),
             before is null ? [] : [.. before.Deadlines.Keys.Where(id => !after.Deadlines.ContainsKey(id))],
             [.. Mails(after, entry, definition)],
-            entry.Events.Only<PaperIssued>() is { IsEmpty: false } papers
+            entry.Events.OfKind<PaperIssued>() is { IsEmpty: false } papers
                 ? [.. papers.Where(issued => issued.TakesNumber).Select(issued => RowOf(after.Id, issued))]
                 : [],
-            entry.Events.Only<Lapsed>() is { IsEmpty: false } lapses
+            entry.Events.OfKind<Lapsed>() is { IsEmpty: false } lapses
                 ? [.. lapses.SelectMany(lapsed => lapsed.Codes)]
                 : [],
             Meetings(after, entry, definition),
@@ -131,10 +131,10 @@ public static class Projection
                 ? []
                 : [.. ProjectAccessGrants(before, after, entry)],
             FormerAssignees = [.. formerAssignees],
-            PapersEnteredAgain = [.. entry.Events.Only<PaperIssued>().Where(issued => issued.Replaces is not null)],
+            PapersEnteredAgain = [.. entry.Events.OfKind<PaperIssued>().Where(issued => issued.Replaces is not null)],
             CreatesAccessList = before is { Circle: null } && after.Circle is not null,
             TakenBack = firstUndone,
-            Moved = [.. Moved(before, after, firstUndone is not null)],
+            Moved = [.. MovedDeadlines(before, after, firstUndone is not null)],
         };
     }
 
@@ -155,12 +155,12 @@ public static class Projection
     }
 
     /// <summary>The first entry that this one undoes.</summary>
-    private static int? TakenBackBy(CaseEntry entry) =>
-        entry.Events.FirstOrDefault(@event => BeforeOf(@event) is not null) is { } first
-            ? BeforeOf(first)!.Version + 1
+    private static int? FirstEntryUndoneBy(CaseEntry entry) =>
+        entry.Events.FirstOrDefault(@event => StateRestoredBy(@event) is not null) is { } first
+            ? StateRestoredBy(first)!.Version + 1
             : null;
 
-    private static CaseState? BeforeOf(CaseEvent @event) =>
+    private static CaseState? StateRestoredBy(CaseEvent @event) =>
         @event switch
         {
             TakenBack takenBack => takenBack.Before,
@@ -172,7 +172,7 @@ public static class Projection
     /// <summary>
     /// Returns the deadlines whose sent reminders are out of date. Reminders of an ended deadline stay valid, unless an undo ended it.
     /// </summary>
-    private static IEnumerable<Deadline> Moved(CaseState? before, CaseState after, bool isTakenBack) =>
+    private static IEnumerable<Deadline> MovedDeadlines(CaseState? before, CaseState after, bool isTakenBack) =>
         before is null
             ? []
             : before.Deadlines.Values.Where(previous =>
@@ -187,8 +187,8 @@ public static class Projection
     /// <summary>How secret a step is: as the workflow defines it, but never less than its case.</summary>
     public static Confidentiality ClassOf(string step, Confidentiality @case, Definition? definition)
     {
-        if (definition?.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own > @case)
-            return own;
+        if (definition?.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } stepClass } && stepClass > @case)
+            return stepClass;
         // a span reveals the step that began it
         if (definition?.Spans.FirstOrDefault(span => span.Id == step)?.StartsAt is not { } startStep)
             return @case;
@@ -202,15 +202,15 @@ public static class Projection
     /// </summary>
     private static IEnumerable<AccessGrantRow> ProjectAccessGrants(CaseState? before, CaseState after, CaseEntry entry)
     {
-        var previous = before?.Circle ?? AccessListChanged.NoCircle;
-        var circle = after.Circle ?? AccessListChanged.NoCircle;
-        if (ReferenceEquals(previous, circle))
+        var previous = before?.Circle ?? AccessListChanged.EmptyAccessList;
+        var current = after.Circle ?? AccessListChanged.EmptyAccessList;
+        if (ReferenceEquals(previous, current))
             yield break;
-        foreach (var row in circle.Values)
+        foreach (var row in current.Values)
             if (previous.GetValueOrDefault(row.Id) != row)
                 yield return AccessGrantRow.From(after.Id, row, row.Until);
         foreach (var row in previous.Values)
-            if (!circle.ContainsKey(row.Id))
+            if (!current.ContainsKey(row.Id))
                 yield return AccessGrantRow.From(
                     after.Id,
                     row,
@@ -231,7 +231,7 @@ public static class Projection
                 if (!after.WorkItems.ContainsKey(id))
                     yield return (id, item);
         // An item may come and go within one entry; then only its opening event knows it.
-        foreach (var opened in entry.Events.Only<WorkItemOpened>())
+        foreach (var opened in entry.Events.OfKind<WorkItemOpened>())
             if (!after.WorkItems.ContainsKey(opened.Item.Id) && before?.WorkItems.ContainsKey(opened.Item.Id) != true)
                 yield return (opened.Item.Id, opened.Item);
     }
@@ -255,7 +255,7 @@ public static class Projection
         string unitPath
     )
     {
-        var done = open ? null : entry.Events.Only<WorkItemCompleted>().LastOrDefault(e => e.WorkItem == item.Id);
+        var done = open ? null : entry.Events.OfKind<WorkItemCompleted>().LastOrDefault(e => e.WorkItem == item.Id);
         var deadline = open && item.Deadline is { } id ? after.Deadlines.GetValueOrDefault(id) : null;
         return new WorkItemRow
         {
@@ -433,16 +433,16 @@ public static class Projection
 
         InvitationMail InvitationOf(MeetingCalled called)
         {
-            var reason = called.Reason ?? entry.Events.Only<WorkItemCompleted>().LastOrDefault()?.Comment;
+            var reason = called.Reason ?? entry.Events.OfKind<WorkItemCompleted>().LastOrDefault()?.Comment;
             return new(called with { Reason = reason }, entry.Number, entry.At);
         }
     }
 
     /// <summary>Returns the email that tells the colleague of a question, or the asker of its answer.</summary>
-    private static MailRow MailOf(ColleagueEvent talk, CaseState after, CaseEntry entry, Definition? definition)
+    private static MailRow MailOf(ColleagueEvent colleagueEvent, CaseState after, CaseEntry entry, Definition? definition)
     {
-        var question = talk.Question;
-        var isAnswer = talk is QuestionAnswered;
+        var question = colleagueEvent.Question;
+        var isAnswer = colleagueEvent is QuestionAnswered;
         var receiver = isAnswer ? question.Asker : question.Colleague;
         return new(
             $"{after.Id}/{question.Id}/{receiver}",

@@ -34,7 +34,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
     private readonly Func<OpeningPlan, PrecedingBlocks, Task<OpeningBlock>> decide;
     private readonly ILogger log;
     private readonly Task deciding;
-    private int committed;
+    private int newlyCommittedCount;
 
     /// <param name="after">the last plan that was written</param>
     /// <param name="plan">returns the plan that follows a given plan</param>
@@ -78,7 +78,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
     }
 
     /// <summary>Records that this many more blocks are committed and readable by everybody.</summary>
-    public void MarkCommitted(int blocks) => Interlocked.Add(ref committed, blocks);
+    public void MarkCommitted(int blocks) => Interlocked.Add(ref newlyCommittedCount, blocks);
 
     public async ValueTask DisposeAsync()
     {
@@ -124,7 +124,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
 
         PendingBlock Begin(OpeningPlan next, PendingBlock? parallelBlock)
         {
-            uncommitted.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
+            uncommitted.RemoveRange(0, Interlocked.Exchange(ref newlyCommittedCount, 0));
             UnwrittenChanges[] parts = parallelBlock is null
                 ? [.. uncommitted]
                 : [.. uncommitted, parallelBlock.PlannedChanges];

@@ -174,7 +174,7 @@ internal sealed class CaseBlocks(
         var steps = await Task.WhenAll(pendingRows);
         sent.Remember(results, steps.LastOrDefault()?.Head);
         if (steps.Length > 0)
-            await transaction.CommitAsync(OrdinarySteps.OfBlock(steps));
+            await transaction.CommitAsync(OrdinarySteps.MergeCalls(steps));
         return sent.Results;
     }
 

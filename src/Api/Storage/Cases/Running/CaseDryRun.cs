@@ -116,7 +116,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>Returns the short offer that a long sheet shows for each row.</summary>
-    public async Task<IReadOnlyList<OfferedLine>> RowsAsync(
+    public async Task<IReadOnlyList<OfferedLine>> OfferLinesAsync(
         IReadOnlyList<SheetDryRun> rows,
         CancellationToken cancel = default
     )
@@ -160,7 +160,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>Returns how cases that have finished a step count in its quota.</summary>
-    public async Task<IReadOnlyList<OfferedLine>> DecidedAsync(
+    public async Task<IReadOnlyList<OfferedLine>> OfferDecidedLinesAsync(
         IReadOnlyList<(CaseState State, string Step)> rows,
         Actor by,
         CancellationToken cancel = default
@@ -263,7 +263,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var now = clock.Now;
         var knownFacts = PageFacts.Copy();
         var decisions = new List<Decision>(commands.Count);
-        var tried = new Dictionary<CaseId, CaseState>();
+        var statesAfterCommands = new Dictionary<CaseId, CaseState>();
         foreach (var (@case, command) in commands)
         {
             var definition = EngineCalls.DefinitionFor(command, @case, current.Definitions);
@@ -271,11 +271,11 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             {
                 Case = @case.Id,
                 SharedFacts = knownFacts,
-                TriedCases = tried,
+                TriedCases = statesAfterCommands,
             };
             var facts = loader.WithSharedFacts(current.Facts());
             var decision = await EngineCalls.DecideAsync(
-                tried.GetValueOrDefault(@case.Id, @case),
+                statesAfterCommands.GetValueOrDefault(@case.Id, @case),
                 definition,
                 facts,
                 command,
@@ -284,7 +284,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             );
             decisions.Add(decision);
             if (decision is Accepted accepted)
-                tried[@case.Id] = accepted.State;
+                statesAfterCommands[@case.Id] = accepted.State;
         }
         foreach (var (key, value) in knownFacts)
             PageFacts.Cache(key, value);

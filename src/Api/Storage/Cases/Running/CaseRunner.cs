@@ -19,8 +19,8 @@ public delegate Task<RunResult> RunCommand(CaseId id, Command command);
 public sealed class CaseRunner
 {
     /// <summary>The most commands in one commit. With this limit, others wait no longer than for a large step.</summary>
-    private const int LargestBlock = 250;
-    private const int SmallestBlock = 8;
+    private const int MaxBlockSize = 250;
+    private const int MinBlockSize = 8;
 
     private readonly IDatabase database;
     private readonly OpeningPlanner openings;
@@ -75,8 +75,8 @@ public sealed class CaseRunner
         CancellationToken cancel = default
     )
     {
-        var tries = new RetryState { IsExclusive = companions.Count > 0 };
-        var results = await CommitAsync(RunCommandsAsync, tries, idempotency, cancel);
+        var retryState = new RetryState { IsExclusive = companions.Count > 0 };
+        var results = await CommitAsync(RunCommandsAsync, retryState, idempotency, cancel);
         return (results[0], results[1..]);
 
         async Task<RunResult?> RunCommandsAsync(CaseTransaction act)
@@ -162,7 +162,7 @@ public sealed class CaseRunner
     {
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
         var papers = new HashSet<string>();
-        var size = LargestBlock;
+        var size = MaxBlockSize;
         while (results.Count < commands.Count)
         {
             var next = commands.Skip(results.Count).Take(size).ToArray();
@@ -174,7 +174,7 @@ public sealed class CaseRunner
                 results.AddRange(await FollowUpAsync(done, cancel));
             papers.UnionWith(writtenPapers);
             // shrink the next block, so that the cases left over are not read again and again
-            size = done.Length == next.Length ? LargestBlock : Math.Clamp(done.Length * 2, SmallestBlock, LargestBlock);
+            size = done.Length == next.Length ? MaxBlockSize : Math.Clamp(done.Length * 2, MinBlockSize, MaxBlockSize);
         }
         return results.MoveToImmutable();
     }
@@ -215,7 +215,7 @@ public sealed class CaseRunner
     {
         var (result, _) = await openings.PlanAsync(
             read: database.Reader(CancellationToken.None),
-            number: (_, _) => Task.FromResult(0),
+            takeNumber: (_, _) => Task.FromResult(0),
             procedure,
             command with
             {
@@ -249,13 +249,13 @@ public sealed class CaseRunner
     /// <summary>Commits an act on existing cases, with retries, and then runs what follows from it.</summary>
     private async Task<ImmutableArray<RunResult>> CommitAsync(
         Func<CaseTransaction, Task<RunResult?>> script,
-        RetryState tries,
+        RetryState retryState,
         Idempotency? idempotency,
         CancellationToken cancel
     )
     {
-        var results = await database.RetryAsync(TryAsync, cancel, lost: tries.LoseRace);
-        if (tries.IsExclusive && TreeChanged is { } reroute)
+        var results = await database.RetryAsync(TryAsync, cancel, lost: retryState.LoseRace);
+        if (retryState.IsExclusive && TreeChanged is { } reroute)
             await reroute();
         return await FollowUpAsync(results, cancel);
 
@@ -264,8 +264,8 @@ public sealed class CaseRunner
             try
             {
                 return await database.RunAsync(
-                    transaction => new CaseTransaction(transaction, steps, tries).RunAsync(script, idempotency),
-                    tries.IsExclusive,
+                    transaction => new CaseTransaction(transaction, steps, retryState).RunAsync(script, idempotency),
+                    retryState.IsExclusive,
                     cancel
                 );
             }

@@ -10,10 +10,10 @@ namespace Procedures.Api.Storage.Cases.Running;
 /// One attempt at a transaction: commands to one case or to several. Each command finds what those before it
 /// have written. The rows of the last one go with the commit, so a single command needs one round trip to write.
 /// </summary>
-internal sealed class CaseTransaction(ITransaction transaction, StepPlanner planner, RetryState tries)
+internal sealed class CaseTransaction(ITransaction transaction, StepPlanner planner, RetryState retryState)
 {
     private readonly List<RunResult> results = [];
-    private readonly List<(CaseId Meeting, FollowVotes Command)> toMeetings = [];
+    private readonly List<(CaseId Meeting, FollowVotes Command)> meetingCommands = [];
     private readonly HashSet<CaseId> corrected = [];
     private IReadOnlyList<Call> unsent = [];
     private ReferenceData? referenceData;
@@ -27,7 +27,7 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
             await transaction.WriteAsync(unsent);
         if (command is FollowVotes follow && corrected.Contains(id))
             command = follow with { JoinsPrevious = true };
-        var step = await planner.PlanAsync(transaction, id, command, results.Count, tries, referenceData, idempotency);
+        var step = await planner.PlanAsync(transaction, id, command, results.Count, retryState, referenceData, idempotency);
         unsent = step.Rows?.Calls ?? [];
         if (step.Rows is { } rows)
         {
@@ -36,7 +36,7 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
         }
         if (step.Result is RunResult.Done { Meetings.IsEmpty: false } done)
         {
-            toMeetings.AddRange(done.Meetings);
+            meetingCommands.AddRange(done.Meetings);
             step = step with { Result = done with { Meetings = [] } };
         }
         if (command is CorrectStep or AnswerCorrection && step.Result is RunResult.Done { Wrote: true })
@@ -60,14 +60,14 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
         Idempotency? idempotency
     )
     {
-        var isExclusive = tries.IsExclusive;
+        var isExclusive = retryState.IsExclusive;
         // changes to posts and the tree run one at a time across all hosts, whether a case or a person makes them
         if (isExclusive)
             await AuditLog.LockAsync(transaction);
-        if (await tries.Sent.HasArrivedAsync(transaction))
-            return tries.Sent.Results;
+        if (await retryState.Sent.HasArrivedAsync(transaction))
+            return retryState.Sent.Results;
         if (
-            (isExclusive || tries.HasLostRace)
+            (isExclusive || retryState.HasLostRace)
             && await RepeatedRequests.FindAsync(transaction, idempotency) is { } earlierAnswer
         )
             return [earlierAnswer];
@@ -75,8 +75,8 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
         var answer = await script(this);
 
         // without the lock, the commit of the last try may have arrived while this one was reading
-        if (!isExclusive && await tries.Sent.HasArrivedAsync(transaction))
-            return tries.Sent.Results;
+        if (!isExclusive && await retryState.Sent.HasArrivedAsync(transaction))
+            return retryState.Sent.Results;
         if (
             answer is not RunResult.Done { Wrote: true }
             && await RepeatedRequests.FindAsync(transaction, idempotency) is { } repeated
@@ -85,13 +85,13 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
         if (answer is RunResult.Refused)
             return WithoutCommit([answer]);
 
-        var ofAct = results.Count;
-        foreach (var (meeting, follow) in FollowVotes.Merge([.. toMeetings]))
+        var callerResultCount = results.Count;
+        foreach (var (meeting, follow) in FollowVotes.Merge([.. meetingCommands]))
             await RunCommandAsync(meeting, follow);
-        tries.Sent.Remember(results, lastHead, ofAct);
+        retryState.Sent.Remember(results, lastHead, callerResultCount);
         if (isExclusive || unsent.Count > 0)
             await transaction.CommitAsync(unsent);
-        return tries.Sent.Results;
+        return retryState.Sent.Results;
 
         ImmutableArray<RunResult> WithoutCommit(ImmutableArray<RunResult> answers) =>
             isExclusive ? throw new RolledBack(answers) : answers;

@@ -25,8 +25,8 @@ public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseC
         CancellationToken cancel
     )
     {
-        var moves = await store.MovesAsync(organisation, day, reference, clock.Today, cancel);
-        var computed = await store.ComputedDaysAsync(organisation, reference, clock.Today, cancel);
+        var moves = await store.FindMovesAsync(organisation, day, reference, clock.Today, cancel);
+        var computed = await store.FindCalendarDependentAsync(organisation, reference, clock.Today, cancel);
         foreach (var block in computed.GroupBy(deadline => deadline.Case).Chunk(BlockSize))
             moves.AddRange(await MovesInAsync(block, reference, cancel));
         return moves;

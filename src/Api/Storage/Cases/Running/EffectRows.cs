@@ -26,15 +26,15 @@ internal static class EffectRows
         var dissolutions = new List<(OrganisationId From, DateOnly On)>();
         foreach (var effect in effects.OfType<TreeEffect>())
         {
-            var change = effect.Change(TreeContext.Create(tree, now));
-            rows.AddRange(VoteBaseStore.Adding(VoteBaseChange.ListForSeats(change.Seats, tree), now));
+            var change = effect.ComputeChange(TreeContext.Create(tree, now));
+            rows.AddRange(VoteBaseStore.BuildAddCalls(VoteBaseChange.ListForSeats(change.Seats, tree), now));
             tree = tree.With(change);
             foreach (var organisation in change.Organisations)
             {
                 rows.AddRange(RegisterRows.BuildCalls(organisation));
                 if (directory.Find(organisation.Id) is not null)
                     rows.AddRange(
-                        RegisterRows.Moving(
+                        RegisterRows.BuildMovePathCalls(
                             directory.PathAt(organisation.Id, now.Day),
                             tree.PathAt(organisation.Id, now.Day)
                         )
@@ -53,7 +53,7 @@ internal static class EffectRows
         RerouteMovedMembers(rows, effects.OfType<MemberEffect>(), after);
         foreach (var (from, on) in dissolutions)
             rows.AddRange(
-                await RegisterRows.FollowingAsync(
+                await RegisterRows.BuildMoveToSuccessorCallsAsync(
                     loader,
                     from,
                     on,
@@ -63,16 +63,16 @@ internal static class EffectRows
                 )
             );
         foreach (var effect in effects.OfType<RecordEffect>())
-            rows.Add(AddingRecord(effect, after, entry, tree, now));
+            rows.Add(BuildAddRecordCall(effect, after, entry, tree, now));
         var numbered = effects
             .OfType<RecordEffect>()
             .Where(effect => effect.Row.Kind is RecordKinds.Card or RecordKinds.Badge);
-        rows.AddRange(HeldNumbers.FollowingRecords([.. numbered.Select(effect => effect.Of).OfType<PersonId>()], now));
+        rows.AddRange(HeldNumbers.BuildNewRecordCalls([.. numbered.Select(effect => effect.Of).OfType<PersonId>()], now));
         if (tree == directory)
             return;
-        rows.Add(ReferenceDataCache.Invalidating());
+        rows.Add(ReferenceDataCache.BuildInvalidateCall());
         foreach (var change in RoutingChange.Between(directory, now.Day, tree, now.Day))
-            rows.Add(ReroutingStore.Adding(change));
+            rows.Add(ReroutingStore.BuildAddCall(change));
         rows.Tree = tree;
     }
 
@@ -85,7 +85,7 @@ internal static class EffectRows
             .OfType<PersonId>();
         foreach (var moved in members.Distinct())
             rows.Add(
-                ReroutingStore.Adding(
+                ReroutingStore.BuildAddCall(
                     new RoutingChange(
                         RoutingChangeKind.Member,
                         null,
@@ -103,7 +103,7 @@ internal static class EffectRows
     public static bool ChangesTree(ImmutableArray<CaseEvent> events) =>
         events.OfType<RegisterChanged>().Any(changed => changed.Effects.Any(effect => effect is TreeEffect));
 
-    private static Call AddingRecord(
+    private static Call BuildAddRecordCall(
         RecordEffect effect,
         CaseState after,
         CaseEntry entry,

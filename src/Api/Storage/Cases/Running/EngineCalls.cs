@@ -44,7 +44,7 @@ internal static class EngineCalls
         var state = redacted ?? @case;
         // keep only the papers of this state's dossier in the workflow, so that other papers do not exist for this
         // caller
-        if (!command.FitsIn(state))
+        if (!command.RefersOnlyToItemsIn(state))
             definition = definition with
             {
                 Dossier = [.. definition.Dossier.Where(line => state.Dossier.ContainsKey(line.Code))],

@@ -33,7 +33,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
     {
         var now = loader.Now;
         var after = accepted.State;
-        var eventDate = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
+        var eventDate = accepted.Events.OfKind<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
         var entry = new CaseEntry(
             after.Version,
             now,
@@ -51,7 +51,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         rows.AddCase(before, after, path, moved);
         rows.AddProjected(after, entry, Projection.Compute(before, after, entry, definition, path, moved), clock.Real);
         if (before is not null)
-            rows.AddRange(LeftDrafts.FollowingCampaign(before, entry));
+            rows.AddRange(LeftDrafts.BuildSheetMoveCalls(before, entry));
         if (before?.Parts is not null)
             rows.AddRange(await InterruptedDrafts.BuildCallsAsync(before, after, entry, loader));
         // Where a procedure is switched off, a running case sends emails only about actions of people.
@@ -63,7 +63,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         {
             rows.AddRange(LeftDrafts.BuildCalls(task, after, definition, now.Day));
             if (!isSilent)
-                rows.AddRange(MovedWorkStore.Noting(after.Id, task.After.Id, entry, task.GainedBy, task.LostBy));
+                rows.AddRange(MovedWorkStore.BuildRecordCalls(after.Id, task.After.Id, entry, task.GainedBy, task.LostBy));
         }
         rows.AddSubject(
             before,
@@ -83,7 +83,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             rows.Add(
                 StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
             );
-        foreach (var undone in entry.Events.Only<RegisterUndone>())
+        foreach (var undone in entry.Events.OfKind<RegisterUndone>())
             rows.AddRange(
                 await UndoRows.BuildCallsAsync(undone, after.Id, entry.Number, current.Directory, loader, now)
             );
@@ -103,9 +103,9 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                     Projection.ClassOf(StepOf(command, before) ?? "", after.Class, definition)
                 )
             );
-        if (SearchQueue.IsConcerned(before, after, definition))
+        if (SearchQueue.MayChangeRows(before, after, definition))
             rows.Add(StepStatements.QueueForSearch.With(after.Id));
-        if (ReportIndexer.IsConcerned(before, after))
+        if (ReportIndexer.MayChangeRow(before, after))
             rows.Add(StepStatements.QueueForReports.With(after.Id));
         if (idempotency is not null)
             rows.Add(
@@ -122,7 +122,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
     }
 
     private static bool HasCorrectedDetails(CaseEntry entry) =>
-        entry.Events.Only<RegisterChanged>().Any(change => change.Effects.OfType<DetailsCorrected>().Any());
+        entry.Events.OfKind<RegisterChanged>().Any(change => change.Effects.OfType<DetailsCorrected>().Any());
 
     private static string PathOf(OrganisationDirectory directory, OrganisationId organisation, DateOnly today) =>
         directory.Find(organisation) is null ? "/" : directory.PathAt(organisation, today);

@@ -26,7 +26,7 @@ internal static class InterruptedDrafts
         // keep the drafts, because undoing a bulk closing brings the tasks back
         if (entry.Events is [ClosedInBulk, ..])
             return calls;
-        foreach (var ended in before.WorkItems.Values.Where(item => IsRedone(before, item)))
+        foreach (var ended in before.WorkItems.Values.Where(item => HasVoidedPart(before, item)))
         {
             if (after.WorkItems.ContainsKey(ended.Id))
                 continue;
@@ -42,7 +42,7 @@ internal static class InterruptedDrafts
         return calls;
     }
 
-    private static bool IsRedone(CaseState @case, WorkItem item) =>
+    private static bool HasVoidedPart(CaseState @case, WorkItem item) =>
         PartsOf(@case, item).Any(part => part.Voided is not null);
 
     /// <summary>The last task that was interrupted at each place of the step.</summary>
@@ -56,7 +56,7 @@ internal static class InterruptedDrafts
         void Apply(Row row)
         {
             var entry = Entries.Read(row);
-            foreach (var voided in entry.Events.Only<PartVoided>().Where(voided => voided.Step == step))
+            foreach (var voided in entry.Events.OfKind<PartVoided>().Where(voided => voided.Step == step))
                 interrupted[PlaceOf(state!, state!.WorkItems[voided.WorkItem])] = voided.WorkItem;
             state = entry.ApplyTo(state);
         }

@@ -14,7 +14,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
     /// Returns the rows of a case that takes over another case's papers. If it takes nothing, it has changed in the meantime, and
     /// everything is decided again.
     /// </summary>
-    public async Task<IReadOnlyList<Call>> TakenOverAsync(
+    public async Task<IReadOnlyList<Call>> BuildTakeOverCallsAsync(
         ITransaction transaction,
         PapersHandedOver handOver,
         TakeOverPapers command,

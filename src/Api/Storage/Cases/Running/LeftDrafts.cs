@@ -23,10 +23,10 @@ internal static class LeftDrafts
                     and p.valid_from <= $3:day and (p.valid_to is null or p.valid_to >= $3))
         """;
 
-    private static readonly Statement Leave = new(
+    private static readonly Statement MarkLeft = new(
         $"update drafts set left_by = person where person in ({FormerHolders}) and case_id = $1 and item = $2"
     );
-    private static readonly Statement LeaveSheet = new(
+    private static readonly Statement MarkSheetLeft = new(
         $"update sheet_drafts set left_by = person where person in ({FormerHolders}) and sheet_group = $4:text"
     );
     private static readonly Statement Copy = new(
@@ -54,9 +54,9 @@ internal static class LeftDrafts
     );
 
     /// <summary>A sheet gets another key when a campaign adopts or leaves its cases. What was typed on it moves too.</summary>
-    public static IEnumerable<Call> FollowingCampaign(CaseState before, CaseEntry entry)
+    public static IEnumerable<Call> BuildSheetMoveCalls(CaseState before, CaseEntry entry)
     {
-        foreach (var moved in entry.Events.Only<SheetRowMoved>())
+        foreach (var moved in entry.Events.OfKind<SheetRowMoved>())
         {
             var to = moved.Row.Key;
             var earlier = before.WorkItems.GetValueOrDefault(moved.WorkItem)?.Together?.Key ?? to;
@@ -71,12 +71,12 @@ internal static class LeftDrafts
         var item = task.After;
         if (!MayBePassedOn(item, @case, definition))
             yield break;
-        yield return Leave.With(@case.Id, item.Id, today);
+        yield return MarkLeft.With(@case.Id, item.Id, today);
         foreach (var assignee in item.Assignees)
             yield return Copy.With(@case.Id, item.Id, assignee.Person);
         if (item.Together?.Key.ToString() is not { } sheet)
             yield break;
-        yield return LeaveSheet.With(@case.Id, item.Id, today, sheet);
+        yield return MarkSheetLeft.With(@case.Id, item.Id, today, sheet);
         foreach (var assignee in item.Assignees)
             yield return CopySheet.With(sheet, assignee.Person);
     }

@@ -14,7 +14,7 @@ internal sealed record MovedTask(WorkItem Before, WorkItem After)
             .Where(person => person == Before.ClaimedBy || After.Assignees.All(other => other.Person != person));
 
     public static IEnumerable<MovedTask> List(CaseEntry entry, CaseState before, CaseState after) =>
-        from id in entry.Events.Only<WorkItemAssigned>().Select(assigned => assigned.WorkItem).Distinct()
+        from id in entry.Events.OfKind<WorkItemAssigned>().Select(assigned => assigned.WorkItem).Distinct()
         where before.WorkItems.ContainsKey(id) && after.WorkItems.ContainsKey(id)
         let task = new MovedTask(before.WorkItems[id], after.WorkItems[id])
         where task.GainedBy.Any() || task.LostBy.Any()

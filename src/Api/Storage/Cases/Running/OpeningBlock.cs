@@ -95,7 +95,7 @@ internal sealed class OpeningBlock
                 .. Plan.Openings.Select(opening => new Query(
                     opening.Occasion is not null
                         ? StepStatements.ReadOpening.With(procedure, KeyOf(opening))
-                        : StepStatements.ReadingOpenSubject(procedure, KeyOf(opening)),
+                        : StepStatements.BuildReadOpenSubjectCall(procedure, KeyOf(opening)),
                     row => existingCases[Convert.ToHexString(KeyOf(opening))] = row.Case(0)
                 )),
             ]);

@@ -30,7 +30,7 @@ public sealed class OpeningPipeline<TPlan>(
     private bool checksExisting;
 
     // how many blocks in a row were written as decided and kept nobody waiting; that many may share the next commit
-    private int undisturbed;
+    private int undisturbedBlockCount;
 
     /// <summary>Opens the cases of one commit.</summary>
     /// <returns>the number of cases opened and the last plan; null if no subject is left</returns>
@@ -55,7 +55,7 @@ public sealed class OpeningPipeline<TPlan>(
         var wasUndisturbed = wasStillValid && database.WaitCount == waitsBefore;
         last = (TPlan)written[^1].Plan;
         checksExisting |= !wasStillValid;
-        undisturbed = wasUndisturbed ? undisturbed + written.Count : 0;
+        undisturbedBlockCount = wasUndisturbed ? undisturbedBlockCount + written.Count : 0;
         // the blocks decided ahead are dropped if they rely on something unwritten, or are too large because somebody is waiting
         if (wasUndisturbed)
             blocks.MarkCommitted(written.Count);
@@ -66,9 +66,9 @@ public sealed class OpeningPipeline<TPlan>(
         async Task CommitAsync(ITransaction transaction, OpeningBlock first)
         {
             written = [first];
-            var most =
-                first == decided && !first.Plan.YieldsToUsers ? Math.Min(undisturbed, database.BlocksInCommit) : 1;
-            while (written.Count < most)
+            var maxBlocks =
+                first == decided && !first.Plan.YieldsToUsers ? Math.Min(undisturbedBlockCount, database.BlocksInCommit) : 1;
+            while (written.Count < maxBlocks)
             {
                 await written[^1].WriteAsync(transaction.WriteAsync);
                 if (

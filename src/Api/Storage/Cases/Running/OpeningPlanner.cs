@@ -19,12 +19,12 @@ internal sealed class OpeningPlanner(
     private static readonly Answer NothingToDo = new(null, null);
 
     /// <summary>Returns the result and the rows to write. The rows are null when there is nothing to write.</summary>
-    /// <param name="number">takes the next case number of a year</param>
+    /// <param name="takeNumber">takes the next case number of a year</param>
     /// <param name="possibleMatch">a person in the register who may be the applicant; the user must be asked</param>
     /// <param name="isNamesake">the user has said that the applicant is not one of the people with the same name and birthday</param>
     public async Task<(RunResult Result, StepRows? Rows)> PlanAsync(
         Func<Query[], Task> read,
-        Func<string, int, Task<int>> number,
+        Func<string, int, Task<int>> takeNumber,
         string procedure,
         OpenCase command,
         Idempotency? idempotency,
@@ -69,7 +69,7 @@ internal sealed class OpeningPlanner(
             SharedFacts = block?.Facts,
             PreloadedFacts = block?.Plan.PreloadedFacts,
             Unwritten = block?.PrecedingChanges,
-            TakeNumber = number,
+            TakeNumber = takeNumber,
         };
         var decision = await DecideAsync(command, definition, current, loader, block);
         if (decision is Refused refused)
@@ -86,7 +86,7 @@ internal sealed class OpeningPlanner(
             // a block has already looked up the occasions that it was given
             (CaseId Case, string Number)? existing = openCase is { } same ? (same, "") : null;
             if (block is null || command.Occasion is null)
-                existing = await OpenedForAsync(read, procedure, occasionKey);
+                existing = await FindCaseForOccasionAsync(read, procedure, occasionKey);
             if (existing?.Case == command.Id)
                 return (await RepeatAnswerAsync(read, command.Id), null);
             if (existing is not null && definition.Class.IsNeedToKnow())
@@ -141,7 +141,7 @@ internal sealed class OpeningPlanner(
         CaseId? openCase = null;
         await read([
             new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)),
-            new Query(StepStatements.ReadingOpenSubject(procedure, subjectKey), row =>
+            new Query(StepStatements.BuildReadOpenSubjectCall(procedure, subjectKey), row =>
                 openCase = openCase == command.Id ? openCase : row.Case(0)
             ),
         ]);
@@ -200,14 +200,14 @@ internal sealed class OpeningPlanner(
         return decision;
     }
 
-    public static Func<string, int, Task<int>> NumbersOf(ITransaction transaction) =>
+    public static Func<string, int, Task<int>> NumberTakerFor(ITransaction transaction) =>
         (prefix, year) => transaction.TakeNumbersAsync(prefix, year, 1);
 
     private static async Task<RunResult> RepeatAnswerAsync(Func<Query[], Task> read, CaseId opened) =>
         new RunResult.Done((await StoredCases.FindAsync(read, opened))!, NothingToDo, 1) { Wrote = false };
 
     /// <summary>The case that was opened for the same subject, period and values before, open or closed.</summary>
-    private static Task<(CaseId Case, string Number)?> OpenedForAsync(
+    private static Task<(CaseId Case, string Number)?> FindCaseForOccasionAsync(
         Func<Query[], Task> read,
         string procedure,
         byte[] key

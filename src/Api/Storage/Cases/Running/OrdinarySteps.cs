@@ -32,10 +32,10 @@ internal static class OrdinarySteps
     /// Merges the calls of the steps of one sheet. Their campaign is counted once, and last, because other sheets wait
     /// for its counts.
     /// </summary>
-    public static IEnumerable<Call> OfBlock(StepRows[] steps)
+    public static IEnumerable<Call> MergeCalls(StepRows[] steps)
     {
         var inOrder = steps.SelectMany(step => step.Calls);
-        Call[][] own = [.. steps.Select(step => step.Calls.Where(call => !SubCaseCalls.IsRecount(call)).ToArray())];
-        return own.All(Order.CanMerge) ? Order.Merge(own).Concat(SubCaseCalls.RecountTogether(inOrder)) : inOrder;
+        Call[][] callsByStep = [.. steps.Select(step => step.Calls.Where(call => !SubCaseCalls.IsRecount(call)).ToArray())];
+        return callsByStep.All(Order.CanMerge) ? Order.Merge(callsByStep).Concat(SubCaseCalls.RecountTogether(inOrder)) : inOrder;
     }
 }

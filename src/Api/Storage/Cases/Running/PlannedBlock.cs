@@ -33,7 +33,7 @@ public sealed class PlannedBlock(
 
     public override async Task<bool> IsStillValidAsync(Func<Query[], Task> read) =>
         (
-            await campaigns.PlannedAsync(read, campaign, procedureIndex, rows[0].Row - 1, rows.Count, hold: true)
+            await campaigns.PlannedAsync(read, campaign, procedureIndex, rows[0].Row - 1, rows.Count, lockRows: true)
         ).SequenceEqual(rows);
 
     public override async Task RecordResultAsync(Func<Query[], Task> read, int index, RunResult result)
@@ -58,7 +58,7 @@ public sealed class PlannedBlock(
                 var place = PlaceOf(row, opening);
                 if (place != (row.UnitPath, row.Grassroots))
                     moved.Add(
-                        SubCaseStatements.Place.With(
+                        SubCaseStatements.MoveRow.With(
                             campaign.Id,
                             campaign.Step,
                             row.Row,

@@ -38,17 +38,17 @@ public static class Refusals
             + "Check in a few minutes, or send it again with the same Idempotency-Key."
     );
 
-    /// <param name="mostBytes">null: the limit is not known here</param>
-    public static Refusal TooLarge(long? mostBytes) =>
-        mostBytes is { } most
+    /// <param name="maxBytes">null: the limit is not known here</param>
+    public static Refusal TooLarge(long? maxBytes) =>
+        maxBytes is { } most
             ? new(
                 "too-large",
-                $"Tệp hoặc nội dung gửi lên quá lớn: tối đa {Size(most)}.",
-                $"The file or request is too large. The limit is {Size(most)}."
+                $"Tệp hoặc nội dung gửi lên quá lớn: tối đa {FormatSize(most)}.",
+                $"The file or request is too large. The limit is {FormatSize(most)}."
             )
             : new("too-large", "Tệp hoặc nội dung gửi lên quá lớn.", "The file or request is too large.");
 
-    private static string Size(long bytes)
+    private static string FormatSize(long bytes)
     {
         const int kilobyte = 1024;
         const int megabyte = 1024 * kilobyte;

@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Cases.Running;
 internal static class RepeatedRequests
 {
     /// <param name="hasLostRace">an earlier try has lost a race, perhaps against the same request</param>
-    public static async Task<RunResult> OnceAsync(
+    public static async Task<RunResult> RunOnceAsync(
         ITransaction transaction,
         bool hasLostRace,
         Idempotency? idempotency,

@@ -9,12 +9,12 @@ internal static class Retries
     private const int MaxTries = 12;
     private static readonly TimeSpan MaxOutage = TimeSpan.FromSeconds(15);
 
-    /// <param name="lost">is called after a lost race. The stored entry then belongs to another request, even if it looks the same</param>
+    /// <param name="onLostRace">is called after a lost race. The stored entry then belongs to another request, even if it looks the same</param>
     public static async Task<T> RetryAsync<T>(
         this IDatabase database,
         Func<Task<T>> step,
         CancellationToken cancel,
-        Action? lost = null
+        Action? onLostRace = null
     )
     {
         var started = Stopwatch.GetTimestamp();
@@ -25,12 +25,12 @@ internal static class Retries
             {
                 var result = await step();
                 if (!IsRefusal(result))
-                    StorageMetrics.Step(started);
+                    StorageMetrics.RecordStep(started);
                 return result;
             }
             catch (LostRaceException) when (tries < MaxTries)
             {
-                lost?.Invoke();
+                onLostRace?.Invoke();
                 await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
             }
             catch (Exception transient)

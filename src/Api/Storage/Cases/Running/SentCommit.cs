@@ -14,10 +14,10 @@ internal sealed class SentCommit
     public ImmutableArray<RunResult> Results { get; private set; } = [];
 
     /// <param name="head">the hash of the last entry among the results</param>
-    /// <param name="asked">how many of the results the caller gets; the rest belong to follow-up commands</param>
-    public void Remember(IReadOnlyList<RunResult> results, byte[]? head, int asked = int.MaxValue)
+    /// <param name="callerResultCount">how many of the results the caller gets; the rest belong to follow-up commands</param>
+    public void Remember(IReadOnlyList<RunResult> results, byte[]? head, int callerResultCount = int.MaxValue)
     {
-        Results = [.. results.Take(asked)];
+        Results = [.. results.Take(callerResultCount)];
         var last = results.OfType<RunResult.Done>().LastOrDefault(done => done.Wrote);
         lastEntry = last is null || head is null ? null : (last.Case.Id, last.Entry, head);
     }

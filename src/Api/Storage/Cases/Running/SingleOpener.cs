@@ -21,7 +21,7 @@ internal sealed class SingleOpener(
     private readonly ConcurrentDictionary<
         string,
         Batcher<WaitingOpening, Dictionary<WaitingOpening, RunResult>>
-    > openings = [];
+    > batchers = [];
 
     public Task<RunResult> OpenAsync(
         string procedure,
@@ -31,13 +31,13 @@ internal sealed class SingleOpener(
         CancellationToken cancel
     )
     {
-        var lost = false;
-        return database.RetryAsync(TryAsync, cancel, lost: () => lost = true);
+        var hasLostRace = false;
+        return database.RetryAsync(TryAsync, cancel, lost: () => hasLostRace = true);
 
         async Task<RunResult> TryAsync()
         {
             var (opening, possibleMatch) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
-            var canBatch = !lost && possibleMatch is null && samePerson is null;
+            var canBatch = !hasLostRace && possibleMatch is null && samePerson is null;
             return await (
                 canBatch ? OpenInBatchAsync(procedure, new(opening, idempotency), OpenAloneAsync) : OpenAloneAsync()
             );
@@ -45,14 +45,14 @@ internal sealed class SingleOpener(
             Task<RunResult> OpenAloneAsync() =>
                 database.RunAsync(
                     transaction =>
-                        RepeatedRequests.OnceAsync(transaction, lost, idempotency, () => CommitAsync(transaction)),
+                        RepeatedRequests.RunOnceAsync(transaction, hasLostRace, idempotency, () => CommitAsync(transaction)),
                     alone: true,
                     cancel
                 );
 
             async Task<RunResult> CommitAsync(ITransaction transaction)
             {
-                var numbers = OpeningPlanner.NumbersOf(transaction);
+                var numbers = OpeningPlanner.NumberTakerFor(transaction);
                 var (result, rows) = await planner.PlanAsync(
                     transaction.ReadAsync,
                     numbers,
@@ -80,7 +80,7 @@ internal sealed class SingleOpener(
         if (referenceData.Current.Definitions.Latest(procedure) is not { Start: { Single: true, Every: null } })
             return await openAlone();
 
-        var batcher = openings.GetOrAdd(procedure, _ => new(longestWait: TimeSpan.FromMilliseconds(50)));
+        var batcher = batchers.GetOrAdd(procedure, _ => new(longestWait: TimeSpan.FromMilliseconds(50)));
         var results = await batcher.RunAsync(opening, async batch =>
             batch.Count == 1 ? new() { [opening] = await openAlone() } : await TryOpenAllAsync(procedure, batch)
         );

@@ -29,7 +29,7 @@ internal sealed class StepPlanner(
         CaseId id,
         Command command,
         int position,
-        RetryState tries,
+        RetryState retryState,
         ReferenceData? uncommittedData,
         Idempotency? idempotency
     )
@@ -46,8 +46,8 @@ internal sealed class StepPlanner(
         {
             var (result, rows) = await DecideAsync(
                 step,
-                tries.PinVersion(command, stored.State, position),
-                tries,
+                retryState.PinVersion(command, stored.State, position),
+                retryState,
                 idempotency
             );
             return new(result, rows, rows?.Tree is { } tree ? current with { Directory = tree } : current);
@@ -83,7 +83,7 @@ internal sealed class StepPlanner(
     private async Task<(RunResult Result, StepRows? Rows)> DecideAsync(
         Step step,
         Command command,
-        RetryState tries,
+        RetryState retryState,
         Idempotency? idempotency
     )
     {
@@ -107,9 +107,9 @@ internal sealed class StepPlanner(
         if (accepted.Events.IsEmpty)
             return (new RunResult.Done(step.Before, accepted.Answer, step.Before.Version) { Wrote = false }, null);
         var meetings = FollowVotes.After(step.Before, accepted, definition, command.By);
-        if (!tries.IsExclusive && (MustBeExclusive(accepted) || !meetings.IsEmpty))
+        if (!retryState.IsExclusive && (MustBeExclusive(accepted) || !meetings.IsEmpty))
         {
-            tries.IsExclusive = true;
+            retryState.IsExclusive = true;
             throw new LostRaceException();
         }
 
@@ -162,11 +162,11 @@ internal sealed class StepPlanner(
 
     /// <summary>Checks for effects beyond the step's own case that only this planner writes.</summary>
     public static bool HasEffectsBeyondCase(Accepted accepted) =>
-        MustBeExclusive(accepted) || accepted.Events.Only<PapersHandedOver>().Any();
+        MustBeExclusive(accepted) || accepted.Events.OfKind<PapersHandedOver>().Any();
 
     /// <summary>Checks whether the step changes the tree or takes the number of a new case.</summary>
     private static bool MustBeExclusive(Accepted accepted) =>
-        EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();
+        EffectRows.ChangesTree(accepted.Events) || accepted.Events.OfKind<OtherOpened>().Any();
 
     /// <summary>The refusal when another open case has the same value in a field that identifies its subject.</summary>
     private static async Task<RunResult.Refused?> FindDuplicateAsync(
@@ -177,7 +177,7 @@ internal sealed class StepPlanner(
         foreach (var (field, key) in identities)
         {
             var found = await step.Transaction.ListAsync(
-                StepStatements.ReadingOpenSubject(step.Before.Procedure, key),
+                StepStatements.BuildReadOpenSubjectCall(step.Before.Procedure, key),
                 row => row.Case(0)
             );
             if (found is not [.., var other] || other == step.Before.Id)
@@ -203,7 +203,7 @@ internal sealed class StepPlanner(
         if (!before.IsClosed || after.IsClosed || !definition.Start.Single || after.Occasion is not null)
             return null;
         var key = SubjectKeys.Create(after.Subject, settings.SubjectKey);
-        var open = await read.ListAsync(StepStatements.ReadingOpenSubject(after.Procedure, key), row => row.Case(0));
+        var open = await read.ListAsync(StepStatements.BuildReadOpenSubjectCall(after.Procedure, key), row => row.Case(0));
         if (open is not [var other, ..])
             return null;
         if (definition.Class.IsNeedToKnow())
@@ -219,7 +219,7 @@ internal sealed class StepPlanner(
     /// <summary>Adds the rows of the cases that the step opens, or says why one of them cannot be opened.</summary>
     private async Task<Refusal?> OpenOthersAsync(ITransaction transaction, Accepted accepted, StepRows rows)
     {
-        foreach (var other in accepted.Events.Only<OtherOpened>().ToArray())
+        foreach (var other in accepted.Events.OfKind<OtherOpened>().ToArray())
         {
             var opening = new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data)
             {
@@ -227,7 +227,7 @@ internal sealed class StepPlanner(
             };
             var (opened, openingRows) = await openings.PlanAsync(
                 transaction.ReadAsync,
-                OpeningPlanner.NumbersOf(transaction),
+                OpeningPlanner.NumberTakerFor(transaction),
                 other.Procedure,
                 opening,
                 null
@@ -242,11 +242,11 @@ internal sealed class StepPlanner(
 
     private async Task HandOverPapersAsync(Step step, Accepted accepted, Actor by, StepRows rows)
     {
-        foreach (var handOver in accepted.Events.Only<PapersHandedOver>())
+        foreach (var handOver in accepted.Events.OfKind<PapersHandedOver>())
         {
             var takeOver = TakeOverPapers.Create(accepted.State, handOver, by);
             rows.AddRange(
-                await joined.TakenOverAsync(step.Transaction, handOver, takeOver, step.ReferenceData, step.Now)
+                await joined.BuildTakeOverCallsAsync(step.Transaction, handOver, takeOver, step.ReferenceData, step.Now)
             );
         }
     }

@@ -35,7 +35,7 @@ internal sealed class StepRows(DataCipher cipher)
 
     public void AddEntry(CaseId @case, CaseEntry entry, byte[] previous, bool isSecret = false)
     {
-        var payload = CaseJson.Lend(entry.Events);
+        var payload = CaseJson.WriteToSharedBuffer(entry.Events);
         if (isSecret && cipher.IsOn)
             payload = EventChain.Salted(payload);
         var digest = EventChain.DigestOf(payload);
@@ -136,10 +136,10 @@ internal sealed class StepRows(DataCipher cipher)
         AddDeadlines(after, entry, rows);
         AddEmails(after, entry, rows, realNow);
         AddPapers(after, entry, rows);
-        calls.AddRange(WaitingCorrectionStore.Following(after.Id, entry));
-        if (WaitingQuestionStore.Following(after.Id, entry) is { } question)
+        calls.AddRange(WaitingCorrectionStore.BuildCalls(after.Id, entry));
+        if (WaitingQuestionStore.BuildCall(after.Id, entry) is { } question)
             calls.Add(question);
-        calls.AddRange(WebhookOutbox.Following(after.Id, entry, rows.TakenBack, realNow));
+        calls.AddRange(WebhookOutbox.BuildCallsForEntry(after.Id, entry, rows.TakenBack, realNow));
         AddMeetings(after, entry, rows);
         foreach (var code in rows.LapsedPapers)
             calls.Add(StepStatements.LapsePapers.With(after.Id, code));
@@ -186,7 +186,7 @@ internal sealed class StepRows(DataCipher cipher)
             );
         calls.AddRange(CaseAccessStatements.BuildCalls(after, rows, cipher));
         // the work comes back with its drafts when a closing in bulk or a migration is undone, or a voided part is done again
-        var keepsDrafts = entry.Events is [ClosedInBulk or CaseMigrated, ..] || entry.Events.Only<PartVoided>().Any();
+        var keepsDrafts = entry.Events is [ClosedInBulk or CaseMigrated, ..] || entry.Events.OfKind<PartVoided>().Any();
         foreach (var item in rows.WorkItems)
             if (item.State != WorkItemRow.Open && !keepsDrafts)
                 calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));
@@ -227,7 +227,7 @@ internal sealed class StepRows(DataCipher cipher)
         if (rows.TakenBack is { } first)
             calls.Add(StepStatements.OutdateMails.With(after.Id, first, entry.Number));
         foreach (var moved in rows.Moved)
-            calls.Add(StepStatements.OutdateReminders.With(after.Id, ReminderKey.Any(after.Id, moved.Id, moved.Due)));
+            calls.Add(StepStatements.OutdateReminders.With(after.Id, ReminderKey.PatternForDeadline(after.Id, moved.Id, moved.Due)));
         foreach (var mail in rows.Mails)
             calls.Add(
                 StepStatements.QueueMail.With(
@@ -247,23 +247,23 @@ internal sealed class StepRows(DataCipher cipher)
     private void AddPapers(CaseState after, CaseEntry entry, ProjectedRows rows)
     {
         // only the person who typed a held number gets it; for everybody else it counts as used
-        var held = entry.Events.Only<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
+        var held = entry.Events.OfKind<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {
             if (held.Contains(paper.Number))
                 calls.Add(StepStatements.EndHold.With(paper.Issuer, paper.Series, paper.Book, paper.Serial));
             var again = rows.PapersEnteredAgain.FirstOrDefault(issued =>
-                issued.Paper.Is(paper.Code, paper.Number, paper.PaperDate)
+                issued.Paper.Matches(paper.Code, paper.Number, paper.PaperDate)
             );
-            calls.Add(again?.Replaces is { } lapsed ? ReplacingPaper(lapsed, paper) : AddingPaper(paper));
+            calls.Add(again?.Replaces is { } lapsed ? BuildReplacePaperCall(lapsed, paper) : BuildAddPaperCall(paper));
         }
-        if (!entry.Events.Only<PaperIssued>().IsEmpty)
-            calls.Add(FrozenPaperStore.Enqueuing(after.Id, entry.Number));
+        if (!entry.Events.OfKind<PaperIssued>().IsEmpty)
+            calls.Add(FrozenPaperStore.BuildEnqueueCall(after.Id, entry.Number));
     }
 
     private void AddMeetings(CaseState after, CaseEntry entry, ProjectedRows rows)
     {
-        foreach (var corrected in entry.Events.Only<StepCorrected>())
+        foreach (var corrected in entry.Events.OfKind<StepCorrected>())
             calls.Add(StepStatements.DropMeeting.With(after.Id, corrected.Entry));
         foreach (var meeting in rows.Meetings)
             calls.Add(
@@ -285,7 +285,7 @@ internal sealed class StepRows(DataCipher cipher)
     private static Statement UpsertFor(CaseEntry entry, Statement upsert) =>
         entry.Number == 1 ? upsert.ForNew() : upsert;
 
-    private static Call AddingPaper(PaperRow paper) =>
+    private static Call BuildAddPaperCall(PaperRow paper) =>
         StepStatements.InsertPaper.With(
             paper.Issuer,
             paper.Series,
@@ -299,7 +299,7 @@ internal sealed class StepRows(DataCipher cipher)
             paper.Lapsed
         );
 
-    private static Call ReplacingPaper(IssuedPaper lapsed, PaperRow paper) =>
+    private static Call BuildReplacePaperCall(IssuedPaper lapsed, PaperRow paper) =>
         StepStatements.ReplacePaper.With(
             paper.CaseId,
             lapsed.Code,
@@ -335,7 +335,7 @@ internal sealed class StepRows(DataCipher cipher)
             return;
         if (StoredSubject(before) != StoredSubject(after))
             calls.Add(StepStatements.SetSubjectPerson.With(after.Id, StoredSubject(after)));
-        calls.AddRange(CaseAccessStatements.FollowingClass(before, after, cipher));
+        calls.AddRange(CaseAccessStatements.BuildClassChangeCalls(before, after, cipher));
     }
 
     private PersonId? StoredSubject(CaseState @case) =>
@@ -378,11 +378,11 @@ internal sealed class StepRows(DataCipher cipher)
                         cause
                     )
                 );
-            foreach (var row in MemberHistory.Change(history, effect, now, cause))
+            foreach (var row in MemberHistory.BuildEffectRows(history, effect, now, cause))
                 Append(row);
         }
         calls.AddRange(RegisterRows.BuildCalls(earlierRows, added, directory, now));
-        calls.AddRange(VoteBaseStore.Adding(VoteBaseChange.ListForMember(earlierRows, added, directory, now), now));
+        calls.AddRange(VoteBaseStore.BuildAddCalls(VoteBaseChange.ListForMember(earlierRows, added, directory, now), now));
 
         void Append(MemberRow row)
         {

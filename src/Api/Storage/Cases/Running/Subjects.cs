@@ -59,6 +59,6 @@ internal static class Subjects
             row => (row.Person(0), Name: row.Text(1), row.Organisation(2)),
             cancel
         );
-        return similar.FindAll(person => SameWords.Are(person.Name, applicant.Name));
+        return similar.FindAll(person => SameWords.AreEqual(person.Name, applicant.Name));
     }
 }

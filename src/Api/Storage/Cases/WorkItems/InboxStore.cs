@@ -55,15 +55,15 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         $"select count(*) from work_items w where w.done_by = $1 and {HasAccessToDone}"
     );
 
-    private static readonly OwnWorkStatement Mine = Assigned("a.box = 'mine'");
-    private static readonly OwnWorkStatement Queue = Assigned("a.box = 'queue'");
-    private static readonly OwnWorkStatement MineAndQueue = Assigned("a.box in ('mine', 'queue')");
-    private static readonly OwnWorkStatement OnSheets = Assigned(
+    private static readonly OwnWorkStatement Mine = BuildAssignedStatement("a.box = 'mine'");
+    private static readonly OwnWorkStatement Queue = BuildAssignedStatement("a.box = 'queue'");
+    private static readonly OwnWorkStatement MineAndQueue = BuildAssignedStatement("a.box in ('mine', 'queue')");
+    private static readonly OwnWorkStatement OnSheets = BuildAssignedStatement(
         "a.box in ('mine', 'queue') and w.state = 'open' and w.sheet_group >= $3 and w.sheet_group < $4",
         Str,
         Str
     );
-    private static readonly OwnWorkStatement Returned = Assigned("a.box in ('mine', 'queue') and a.returned");
+    private static readonly OwnWorkStatement Returned = BuildAssignedStatement("a.box in ('mine', 'queue') and a.returned");
     private static readonly OwnWorkStatement Waiting = new(
         $"select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id where {WaitsForOthers}"
     );
@@ -98,13 +98,13 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     );
 
     // work that others must not know of is not counted either
-    private static readonly ManyStatement Load = LoadOf("'mine'"),
-        LoadWithQueue = LoadOf("'mine', 'queue'");
+    private static readonly ManyStatement Workload = BuildWorkloadStatement("'mine'"),
+        WorkloadWithQueue = BuildWorkloadStatement("'mine', 'queue'");
 
-    private static readonly Statement[] Assignees = [AssigneesOf(16), AssigneesOf(50), AssigneesOf(200)];
+    private static readonly Statement[] Assignees = [BuildAssigneesStatement(16), BuildAssigneesStatement(50), BuildAssigneesStatement(200)];
 
     // the few items come first: "cross join" stops SQLite from starting with the large table
-    private static Statement AssigneesOf(int items) =>
+    private static Statement BuildAssigneesStatement(int items) =>
         new(
             $"""
             with k (case_id, item) as (values {string.Join(
@@ -121,7 +121,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     public Task<InboxListing> ReadAsync(ReadScope scope, InboxBox box, CancellationToken cancel = default) =>
         box == InboxBox.Done
             ? DoneAsync(scope, size: 200, cancel: cancel)
-            : ReadAsync(scope, OpenIn(box).With(scope), int.MaxValue, cancel);
+            : ReadAsync(scope, StatementFor(box).With(scope), int.MaxValue, cancel);
 
     /// <summary>Returns everything that the person can act on, unordered: their own work and the queue of their posts.</summary>
     public Task<InboxListing> MineAndQueueAsync(ReadScope scope) =>
@@ -154,10 +154,10 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             Cursor.Read(cursor, 3) is [var time, var id, var number]
             && long.TryParse(time, CultureInfo.InvariantCulture, out var last)
             && Guid.TryParse(id, out var key)
-            && int.TryParse(number, CultureInfo.InvariantCulture, out var place)
-                ? (last, new CaseId(key), place)
+            && int.TryParse(number, CultureInfo.InvariantCulture, out var itemNumber)
+                ? (last, new CaseId(key), itemNumber)
                 : (long.MaxValue, default, 0);
-        size = Cursor.Size(size);
+        size = Cursor.ClampSize(size);
         var page = await ReadAsync(
             scope,
             Done.With([
@@ -230,7 +230,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>Checks whether the person has work waiting on a shared sheet.</summary>
-    public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default) =>
+    public async Task<bool> HasWorkOnSheetAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default) =>
         await database.AnyAsync(OnSheet.With(scope, sheet.ToString()), cancel);
 
     /// <summary>Returns the subject's name of a case in which the person has or had work.</summary>
@@ -241,13 +241,13 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     /// <summary>Returns the names of several campaigns, except restricted ones.</summary>
     public async Task<IReadOnlyDictionary<CaseId, string>> CampaignNamesAsync(
-        IEnumerable<CaseId> launching,
+        IEnumerable<CaseId> campaignCases,
         CancellationToken cancel = default
     )
     {
         var names = new Dictionary<CaseId, string>();
         await database.ReadAllAsync(
-            CampaignNames.BuildQueries(launching, row => names.TryAdd(row.Case(0), row.Text(1))),
+            CampaignNames.BuildQueries(campaignCases, row => names.TryAdd(row.Case(0), row.Text(1))),
             cancel
         );
         return names;
@@ -262,14 +262,14 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         IEnumerable<PersonId> people,
         DateOnly today,
         CancellationToken cancel = default
-    ) => WorkloadsAsync(Load, people, today, cancel);
+    ) => WorkloadsAsync(Workload, people, today, cancel);
 
     /// <summary>Returns the same counts, including work in the queues of their posts.</summary>
     public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> WorkloadsWithQueueAsync(
         IEnumerable<PersonId> people,
         DateOnly today,
         CancellationToken cancel = default
-    ) => WorkloadsAsync(LoadWithQueue, people, today, cancel);
+    ) => WorkloadsAsync(WorkloadWithQueue, people, today, cancel);
 
     private async Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> WorkloadsAsync(
         ManyStatement load,
@@ -339,7 +339,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
                     select 1 from work_items k where k.case_id = {assignee}.case_id and k.item = {assignee}.item and k.{ByClass.Unrestricted}))))
             """;
 
-    private static ManyStatement LoadOf(string boxes) =>
+    private static ManyStatement BuildWorkloadStatement(string boxes) =>
         new(
             $"""
             select a.person, count(*), coalesce(sum(case when w.due < $1:day then 1 else 0 end), 0) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
@@ -347,7 +347,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             """
         );
 
-    private static OwnWorkStatement OpenIn(InboxBox box) =>
+    private static OwnWorkStatement StatementFor(InboxBox box) =>
         box switch
         {
             InboxBox.Queue => Queue,
@@ -356,7 +356,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             _ => Mine,
         };
 
-    private static OwnWorkStatement Assigned(string condition, params Column[] others) =>
+    private static OwnWorkStatement BuildAssignedStatement(string condition, params Column[] others) =>
         new(
             $"""
             select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id

@@ -58,10 +58,10 @@ internal sealed class ListedLimits
 
     public WorkLimits Compute(ListedWork work) =>
         referenceData.Definitions.Find(work.DefinitionVersion) is { } definition
-            ? WorkLimits.Compute(work.Step, Running(work, definition), definition)
+            ? WorkLimits.Compute(work.Step, RunningLimits(work, definition), definition)
             : WorkLimits.None;
 
-    private IEnumerable<TimeLimit> Running(ListedWork work, Definition definition)
+    private IEnumerable<TimeLimit> RunningLimits(ListedWork work, Definition definition)
     {
         if (work.Due is { } due)
             yield return new(LimitKind.Step, work.Step, due, work.Statutory);

@@ -13,8 +13,8 @@ internal sealed class OwnWorkStatement(string sql, params Column[] others)
 {
     public const string NothingLost = "$2 = ''";
 
-    private readonly Statement general = new(sql, [Column.Int, Column.Str, .. others]);
-    private readonly Statement usual = new(
+    private readonly Statement withLostPosts = new(sql, [Column.Int, Column.Str, .. others]);
+    private readonly Statement withoutLostPosts = new(
         sql.Replace(NothingLost, "1 = 1", StringComparison.Ordinal),
         [Column.Int, Column.Str, .. others]
     )
@@ -25,6 +25,6 @@ internal sealed class OwnWorkStatement(string sql, params Column[] others)
     public Call With(ReadScope scope, params object?[] values)
     {
         var lost = InboxStore.LostPostsOf(scope);
-        return (lost.Length == 0 ? usual : general).With([scope.Person, lost, .. values]);
+        return (lost.Length == 0 ? withoutLostPosts : withLostPosts).With([scope.Person, lost, .. values]);
     }
 }

@@ -15,7 +15,7 @@ public sealed record PendingRerouting(long Id, RoutingChange Change);
 [Singleton]
 public sealed class ReroutingStore(IDatabase database)
 {
-    private const string Current = "box in ('mine', 'queue', 'taken')";
+    private const string IsCurrentAssignee = "box in ('mine', 'queue', 'taken')";
     private const string OpenBelow =
         "c.unit_path >= $1:text and c.unit_path < $2:text and c.status in ('running', 'suspended')";
 
@@ -27,15 +27,15 @@ public sealed class ReroutingStore(IDatabase database)
     );
     private static readonly Statement Remove = new("delete from reroutings where id = $1:long");
     private static readonly Statement OfPerson = new(
-        $"select distinct case_id from work_item_assignees where person = $1:int and {Current}"
+        $"select distinct case_id from work_item_assignees where person = $1:int and {IsCurrentAssignee}"
     );
     private static readonly Statement OfPersonThrough = new(
-        $"select distinct case_id from work_item_assignees where person = $1:int and {Current} and organisation = $2:int"
+        $"select distinct case_id from work_item_assignees where person = $1:int and {IsCurrentAssignee} and organisation = $2:int"
     );
     private static readonly Statement NeedingStandIn = new(
         $"""
         select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id
-        where {OpenBelow} and a.{Current}
+        where {OpenBelow} and a.{IsCurrentAssignee}
             and (a.how = 'on-behalf' or not exists (select 1 from accounts k where k.person = a.person and k.enabled))
         """
     );
@@ -63,7 +63,7 @@ public sealed class ReroutingStore(IDatabase database)
     private static readonly Statement CellOf = new("select cell from persons where id = $1:int");
 
     /// <summary>Returns the call to write together with the change.</summary>
-    public static Call Adding(RoutingChange change) =>
+    public static Call BuildAddCall(RoutingChange change) =>
         Add.With(
             change.Kind.ToString().ToLowerInvariant(),
             change.Organisation,
@@ -97,7 +97,7 @@ public sealed class ReroutingStore(IDatabase database)
         database.WriteAsync([.. done.Select(rerouting => Remove.With(rerouting.Id))], cancel);
 
     /// <summary>Returns the open cases whose work the change may affect. The engine decides whether it does.</summary>
-    public async Task<HashSet<CaseId>> CasesAsync(
+    public async Task<HashSet<CaseId>> FindAffectedCasesAsync(
         RoutingChange change,
         OrganisationDirectory directory,
         DateOnly today,
@@ -128,7 +128,7 @@ public sealed class ReroutingStore(IDatabase database)
                 queries.Add(CollectCases(EverAboutPerson.With(change.People[0], Concealed.Alias(change.People[0]))));
                 break;
             case RoutingChangeKind.Details:
-                queries.AddRange((await CopiesAsync(change, directory, today, cancel)).Select(CollectCases));
+                queries.AddRange((await BuildFindCopiesCallsAsync(change, directory, today, cancel)).Select(CollectCases));
                 break;
             case RoutingChangeKind.Presence:
                 queries.AddRange(change.People.Select(person => CollectCases(OfPerson.With(person))));
@@ -163,7 +163,7 @@ public sealed class ReroutingStore(IDatabase database)
     }
 
     /// <summary>The calls that find the cases with a copy of a person's details or of an organisation's name.</summary>
-    private async Task<List<Call>> CopiesAsync(
+    private async Task<List<Call>> BuildFindCopiesCallsAsync(
         RoutingChange change,
         OrganisationDirectory directory,
         DateOnly today,
@@ -201,7 +201,7 @@ public sealed class ReroutingStore(IDatabase database)
                     return false;
                 await transaction.CommitAsync([
                     ScheduleStore.Move.With(schedule, due, next),
-                    .. changes.Select(Adding),
+                    .. changes.Select(BuildAddCall),
                 ]);
                 return true;
             },

@@ -27,28 +27,28 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
         await database.OneAsync(Read.With(person, sheet.ToString()), TaskDraftStore.DraftOf, cancel);
 
     /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
-    /// <param name="seen">the expected version</param>
+    /// <param name="expectedVersion">the expected version</param>
     /// <returns>null when another page of the same person has saved meanwhile</returns>
     public async Task<Draft?> SaveAsync(
         PersonId person,
         SheetKey sheet,
         JsonElement typed,
-        int? seen,
+        int? expectedVersion,
         CancellationToken cancel = default
     )
     {
         var now = Instant.From(time.GetUtcNow());
         var stored = database.Cipher.Encrypt(Draft.TextOf(typed));
-        var call = seen switch
+        var call = expectedVersion switch
         {
             null => Put.With(person, sheet.ToString(), stored, now),
             0 => Add.With(person, sheet.ToString(), stored, now),
             { } version => Replace.With(person, sheet.ToString(), stored, now, version),
         };
-        var touched = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
-        if (touched[0] == 0)
+        var affectedRows = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
+        if (affectedRows[0] == 0)
             return null;
-        return seen is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
+        return expectedVersion is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
     }
 
     public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) =>

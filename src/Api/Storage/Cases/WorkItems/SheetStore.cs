@@ -115,18 +115,18 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     );
 
     /// <summary>Returns the person's open rows on the sheet, unordered.</summary>
-    /// <param name="only">selects rows by case and task; null selects all</param>
+    /// <param name="filter">selects rows by case and task; null selects all</param>
     public async Task<IReadOnlyList<SheetWork>> ReadAsync(
         ReadScope scope,
         SheetKey sheet,
-        Func<CaseId, int, bool>? only = null,
+        Func<CaseId, int, bool>? filter = null,
         CancellationToken cancel = default
     )
     {
         var found = new List<(int Item, byte[] State, Draft? Draft, bool SeesRestrictedSteps)>();
         await database.ReadAsync(cancel, new Query(Rows.With(scope, sheet.ToString()), row =>
             {
-                if (only?.Invoke(row.Case(6), row.Int(0)) != false)
+                if (filter?.Invoke(row.Case(6), row.Int(0)) != false)
                     found.Add(
                         (
                             row.Int(0),
@@ -139,9 +139,9 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                     );
             }));
         var definitions = referenceData.Current.Definitions;
-        return found.Count <= ParallelThreshold ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
+        return found.Count <= ParallelThreshold ? [.. found.Select(ToSheetWork)] : [.. found.AsParallel().Select(ToSheetWork)];
 
-        SheetWork Open((int Item, byte[] State, Draft? Draft, bool SeesRestrictedSteps) row)
+        SheetWork ToSheetWork((int Item, byte[] State, Draft? Draft, bool SeesRestrictedSteps) row)
         {
             var state = StoredCases.Read(row.State);
             if (!row.SeesRestrictedSteps)
@@ -218,7 +218,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     /// <param name="path">the path of the organisation whose sheet it is</param>
     /// <param name="similarCases">work counts in any campaign if it has the same procedure and period as one of these cases</param>
     /// <param name="except">open work that is left out while it has this version</param>
-    public async Task<IReadOnlyList<(CaseState State, string Step)>> OthersAsync(
+    public async Task<IReadOnlyList<(CaseState State, string Step)>> ListCasesToCountAsync(
         SheetKey sheet,
         string path,
         IEnumerable<CaseId> similarCases,

@@ -43,8 +43,8 @@ public sealed class StrandedWorkStore(IDatabase database)
     }
 
     /// <summary>Returns the assignees, those with the most items first.</summary>
-    public Task<List<StrandedAssignee>> AssigneesAsync(int most) =>
-        database.ListAsync(ReadAssignees.With(most), row => new StrandedAssignee(
+    public Task<List<StrandedAssignee>> AssigneesAsync(int limit) =>
+        database.ListAsync(ReadAssignees.With(limit), row => new StrandedAssignee(
             row.Person(0),
             row.Text(1),
             row.Text(2),

@@ -58,7 +58,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         "s.id, s.procedure, s.person, s.place, s.organisation, s.role, s.vi, s.en, s.occasion, s.data, s.since";
 
     // A retired procedure suggests nothing. With "is true", PostgreSQL reads the procedures once, and not for each row.
-    private const string Waits = """
+    private const string IsWaiting = """
         s.dismissed_at is null
         and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)
         and (s.procedure in (select procedure from definitions where published)) is true
@@ -92,19 +92,19 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         "delete from suggestions where procedure = $1:text and seen < $2:day and dismissed_at is null"
     );
     private static readonly Statement Read = new(
-        $"select {Columns} from suggestions s where s.organisation = $1:int and s.role = $2:text and s.id > $3:long and coalesce(s.person, 0) <> $5:int and $6:text {IsShown} and {Waits} order by s.id limit $4:int"
+        $"select {Columns} from suggestions s where s.organisation = $1:int and s.role = $2:text and s.id > $3:long and coalesce(s.person, 0) <> $5:int and $6:text {IsShown} and {IsWaiting} order by s.id limit $4:int"
     );
     private static readonly Statement Count = new(
-        $"select count(*) from suggestions s where s.organisation = $1:int and s.role = $2:text and coalesce(s.person, 0) <> $3:int and $4:text {IsShown} and {Waits}"
+        $"select count(*) from suggestions s where s.organisation = $1:int and s.role = $2:text and coalesce(s.person, 0) <> $3:int and $4:text {IsShown} and {IsWaiting}"
     );
     private static readonly Statement One = new(
-        $"select {Columns} from suggestions s where s.id = $1:long and {Waits}"
+        $"select {Columns} from suggestions s where s.id = $1:long and {IsWaiting}"
     );
     private static readonly Statement About = new(
-        $"select {Columns}, s.subject_key from suggestions s where s.procedure = $1:text and s.person = $2:int and {Waits}"
+        $"select {Columns}, s.subject_key from suggestions s where s.procedure = $1:text and s.person = $2:int and {IsWaiting}"
     );
     private static readonly Statement OfProcedure = new(
-        $"select {Columns} from suggestions s where s.procedure = $1:text and {Waits}"
+        $"select {Columns} from suggestions s where s.procedure = $1:text and {IsWaiting}"
     );
     private static readonly Statement DropOne = new(
         "delete from suggestions where id = $1:long and dismissed_at is null"
@@ -159,7 +159,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public Task<List<(StoredSuggestion Suggestion, byte[] Key)>> AboutAsync(string procedure, PersonId person) =>
         database.ListAsync(About.With(procedure, person), row => (FromRow(row), row.Bytes(11)));
 
-    public Task<List<StoredSuggestion>> WaitingAsync(string procedure) =>
+    public Task<List<StoredSuggestion>> ListWaitingAsync(string procedure) =>
         database.ListAsync(OfProcedure.With(procedure), FromRow);
 
     /// <summary>Returns those of the people about whom the register has recorded something since an instant.</summary>
@@ -173,11 +173,11 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public Task DropAsync(IEnumerable<StoredSuggestion> obsolete) =>
         database.WriteAsync([.. obsolete.Select(suggestion => DropOne.With(suggestion.Id))]);
 
-    public static Query ReadingPlaces(Action<SuggestionPlace> found) =>
+    public static Query BuildPlacesQuery(Action<SuggestionPlace> found) =>
         new(ReadPlaces.With(), row => found(new(row.Text(0), row.Organisation(1))));
 
     /// <summary>The place column has no index, so each call deletes for many places.</summary>
-    public static IEnumerable<Call> Dropping(IEnumerable<SuggestionPlace> places) =>
+    public static IEnumerable<Call> BuildDeleteCalls(IEnumerable<SuggestionPlace> places) =>
         places
             .GroupBy(place => place.Procedure, place => place.Organisation)
             .SelectMany(ofProcedure => DropAt.Calls(ofProcedure, ofProcedure.Key));

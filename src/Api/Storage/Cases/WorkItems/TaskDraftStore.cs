@@ -93,13 +93,13 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
             { } expected => Replace.With(@case, item, person, stored, now, expected),
         };
         Cached.Remove((@case, item, person));
-        var touched = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
-        if (touched[0] == 0)
+        var affectedRows = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
+        if (affectedRows[0] == 0)
             return null;
         return version is { } before ? new Draft(data, before + 1, now) : await FindAsync(@case, item, person, cancel);
     }
 
-    public static Call Dropping(CaseId @case, int item, PersonId person) => Drop.With(@case, item, person);
+    public static Call BuildDeleteCall(CaseId @case, int item, PersonId person) => Drop.With(@case, item, person);
 
     public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) =>
         database.WriteAsync([Drop.With(@case, item, person)], cancel);

@@ -84,7 +84,7 @@ public sealed class DataCipher
     /// <summary>The number under which a restricted case or a sanction names a person.</summary>
     internal PersonId AliasOf(PersonId person) => aliases?.Get(person) ?? person;
 
-    internal PersonId PersonBehind(PersonId stored) => aliases?.Behind(stored) ?? stored;
+    internal PersonId PersonBehind(PersonId stored) => aliases?.PersonBehind(stored) ?? stored;
 
     internal PersonId? PersonBehind(PersonId? stored) => stored is { } person ? PersonBehind(person) : null;
 

@@ -13,20 +13,20 @@ internal sealed class PersonAliases(byte[] key)
     // 215 to the power of 4 is the most that fits into an int
     private const int Radix = 215;
     private const int Digits = 4;
-    private const int Count = Radix * Radix * Radix * Radix;
+    private const int AliasCount = Radix * Radix * Radix * Radix;
 
     private readonly ConcurrentDictionary<int, int> aliases = [];
     private readonly ConcurrentDictionary<int, int> people = [];
 
     /// <summary>A number that no person can have stays as it is.</summary>
     public PersonId Get(PersonId person) =>
-        person.Value is >= 0 and < Count
+        person.Value is >= 0 and < AliasCount
             ? new(~aliases.GetOrAdd(person.Value, number => Permute(number, forwards: true)))
             : person;
 
     /// <summary>A number that is no alias stays as it is.</summary>
-    public PersonId Behind(PersonId stored) =>
-        ~stored.Value is >= 0 and < Count
+    public PersonId PersonBehind(PersonId stored) =>
+        ~stored.Value is >= 0 and < AliasCount
             ? new(people.GetOrAdd(~stored.Value, number => Permute(number, forwards: false)))
             : stored;
 

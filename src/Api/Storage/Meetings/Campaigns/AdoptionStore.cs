@@ -32,12 +32,12 @@ public sealed class AdoptionStore(IDatabase database)
     private static readonly string SubjectId =
         $"case when c.subject_kind = '{Subject.OrganisationKind}' then c.organisation else c.subject_person end";
 
-    private static readonly Statement OfPeriod = Reading("c.period = $7:text"),
-        WithoutPeriod = Reading(
+    private static readonly Statement ReadInPeriod = BuildStatement("c.period = $7:text"),
+        ReadWithoutPeriod = BuildStatement(
             "c.period is null and (c.status in ('running', 'suspended') or (c.status = 'finished' and c.closed_at >= $7:long))"
         );
 
-    private static Statement Reading(string condition) =>
+    private static Statement BuildStatement(string condition) =>
         new(
             $"""
             select c.id, {SubjectId}, c.number, c.organisation, c.opened_at, c.closed_at, s.state, c.subject_name
@@ -66,8 +66,8 @@ public sealed class AdoptionStore(IDatabase database)
             UnitPaths.EndOf(search.Path),
         ];
         var call = search.Period is { } period
-            ? OfPeriod.With([.. values, period])
-            : WithoutPeriod.With([.. values, Instant.StartOf(search.Since)]);
+            ? ReadInPeriod.With([.. values, period])
+            : ReadWithoutPeriod.With([.. values, Instant.StartOf(search.Since)]);
         return database.ListAsync(
             call,
             row => new AdoptableCase(

@@ -57,10 +57,10 @@ public sealed class AnswerStore(IDatabase database)
     );
 
     /// <summary>Returns the units that these cases have asked.</summary>
-    public async Task<List<AnswerRow>> ListAsync(IEnumerable<CaseId> asking, CancellationToken cancel)
+    public async Task<List<AnswerRow>> ListAsync(IEnumerable<CaseId> askingCases, CancellationToken cancel)
     {
         var rows = new List<AnswerRow>();
-        await database.ReadAllAsync(ReadAnswers.BuildQueries(asking, row => rows.Add(Read(row))), cancel);
+        await database.ReadAllAsync(ReadAnswers.BuildQueries(askingCases, row => rows.Add(Read(row))), cancel);
         return rows;
     }
 

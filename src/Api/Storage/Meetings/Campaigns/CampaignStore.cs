@@ -59,7 +59,7 @@ public readonly record struct PlannedRow(
 [Singleton]
 public sealed class CampaignStore(IDatabase database)
 {
-    private static readonly Statement ReadWork = new(
+    private static readonly Statement ReadIsAssignee = new(
         "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1:case and w.step = $2:text and w.state = 'open' and a.person = $3:int and a.box in ('mine', 'queue') limit 1"
     );
     private static readonly ManyStatement ReadWithRowsInUnit = new(
@@ -101,8 +101,8 @@ public sealed class CampaignStore(IDatabase database)
     {
         KeepsPlan = true,
     };
-    private static readonly Statement ReadAny = new("select 1 from campaigns where state <> 'ended' limit 1");
-    private static readonly Statement ReadOne = new(
+    private static readonly Statement ReadAnyActive = new("select 1 from campaigns where state <> 'ended' limit 1");
+    private static readonly Statement ReadForCase = new(
         $"select {Columns} from campaigns where case_id = $1:case order by step"
     );
     private static readonly ManyStatement ReadMany = new(
@@ -179,7 +179,7 @@ public sealed class CampaignStore(IDatabase database)
     };
 
     // skips rows that somebody is removing from the scope right now; they are read again later
-    private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{database.SkipLocked}", ReadPlanned.Columns);
+    private readonly Statement readAndLockPlanned = new($"{ReadPlanned.Sql}{database.SkipLocked}", ReadPlanned.Columns);
 
     /// <summary>Returns the campaigns that still have cases to open, or to notify of a moved milestone.</summary>
     public Task<ImmutableArray<StoredCampaign>> UnfinishedAsync(CancellationToken cancel = default) =>
@@ -212,11 +212,11 @@ public sealed class CampaignStore(IDatabase database)
         );
 
     /// <summary>Checks whether any campaign is not over yet.</summary>
-    public async Task<bool> AnyActiveAsync(CancellationToken cancel) => await database.AnyAsync(ReadAny.With(), cancel);
+    public async Task<bool> AnyActiveAsync(CancellationToken cancel) => await database.AnyAsync(ReadAnyActive.With(), cancel);
 
     /// <summary>The steps of a case that have been launched.</summary>
     public Task<ImmutableArray<StoredCampaign>> ListForCaseAsync(CaseId @case, CancellationToken cancel = default) =>
-        ListAsync(ReadOne.With(@case), cancel);
+        ListAsync(ReadForCase.With(@case), cancel);
 
     /// <summary>
     /// Returns the campaigns that the reader may open or that count somebody in the reader's units, the latest first. Restricted
@@ -344,7 +344,7 @@ public sealed class CampaignStore(IDatabase database)
         if (campaign.Launch.Noted is not { } exclusionRecord)
             return [];
         var values = exclusionRecord.Values.GetRawText();
-        var head =
+        var jsonPrefix =
             $"{values[..^1]}{(values.Length > 2 ? "," : "")}{JsonSerializer.Serialize(exclusionRecord.Reason)}:\"";
         return
         [
@@ -355,7 +355,7 @@ public sealed class CampaignStore(IDatabase database)
                 campaign.LaunchedAt.Day,
                 campaign.LaunchedAt,
                 $"{campaign.Id}/{campaign.Step}",
-                head,
+                jsonPrefix,
                 "\"}"
             ),
         ];
@@ -377,21 +377,21 @@ public sealed class CampaignStore(IDatabase database)
         await database.OneAsync(ReadState.With(campaign.Id, campaign.Step), row => row.Text(0), cancel);
 
     /// <summary>Returns the subjects whose cases of one procedure are not opened yet.</summary>
-    /// <param name="hold">set inside the commit that opens them, to lock the rows until it ends</param>
+    /// <param name="lockRows">set inside the commit that opens them, to lock the rows until it ends</param>
     public async Task<List<PlannedRow>> PlannedAsync(
         Func<Query[], Task> read,
         StoredCampaign campaign,
-        int opens,
-        long after,
+        int procedureIndex,
+        long afterRow,
         int count,
-        bool hold
+        bool lockRows
     )
     {
-        var query = (hold ? holdPlanned : ReadPlanned).With(
+        var query = (lockRows ? readAndLockPlanned : ReadPlanned).With(
             campaign.Id,
             campaign.Step,
-            Math.Max(after, new ScopeKey(opens, 0).Row - 1),
-            new ScopeKey(opens + 1, 0).Row,
+            Math.Max(afterRow, new ScopeKey(procedureIndex, 0).Row - 1),
+            new ScopeKey(procedureIndex + 1, 0).Row,
             count
         );
         return await read.ListAsync<PlannedRow>(query, row =>
@@ -428,18 +428,18 @@ public sealed class CampaignStore(IDatabase database)
         database.WriteAsync([MarkNotified.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
 
     /// <summary>Returns all counts, by grassroots organisation.</summary>
-    /// <param name="opens">the index of the one procedure to count, from 0</param>
+    /// <param name="procedureIndex">the index of the one procedure to count, from 0</param>
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(
         StoredCampaign campaign,
         DateOnly today,
-        int? opens = null,
+        int? procedureIndex = null,
         CancellationToken cancel = default
     )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
         await database.ReadAsync(
             cancel,
-            new Query(ReadCounts.With(campaign.Id, campaign.Step), row => Add(row, tallies, today, opens))
+            new Query(ReadCounts.With(campaign.Id, campaign.Step), row => Add(row, tallies, today, procedureIndex))
         );
         return tallies;
     }
@@ -449,7 +449,7 @@ public sealed class CampaignStore(IDatabase database)
         StoredCampaign campaign,
         IEnumerable<OrganisationId> organisations,
         DateOnly today,
-        int? opens,
+        int? procedureIndex,
         CancellationToken cancel
     )
     {
@@ -457,7 +457,7 @@ public sealed class CampaignStore(IDatabase database)
         var queries =
             from range in RangesOf(organisations)
             let call = ReadCountsBetween.With(campaign.Id, campaign.Step, range.First, range.Last)
-            select new Query(call, row => Add(row, tallies, today, opens));
+            select new Query(call, row => Add(row, tallies, today, procedureIndex));
         await database.ReadAllAsync(queries, cancel);
         return tallies;
     }
@@ -476,47 +476,47 @@ public sealed class CampaignStore(IDatabase database)
         return ranges;
     }
 
-    private static void Add(Row row, Dictionary<OrganisationId, Tally> tallies, DateOnly today, int? opens)
+    private static void Add(Row row, Dictionary<OrganisationId, Tally> tallies, DateOnly today, int? procedureIndex)
     {
         var organisation = row.Organisation(0);
         if (!tallies.TryGetValue(organisation, out var tally))
-            tallies.Add(organisation, tally = new Tally(today, opens));
+            tallies.Add(organisation, tally = new Tally(today, procedureIndex));
         tally.Add(row.Text(1), row.Int(2));
     }
 
     /// <summary>Returns the counts of several campaigns, by launching case and step. For each it counts what its board shows first.</summary>
-    /// <param name="only">the organisations to count; null: one sum of all organisations, under the default id</param>
+    /// <param name="organisations">the organisations to count; null: one sum of all organisations, under the default id</param>
     public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(
         IReadOnlyList<(StoredCampaign Campaign, int? Opens)> list,
-        OrganisationId[]? only,
+        OrganisationId[]? organisations,
         DateOnly today,
         CancellationToken cancel
     )
     {
         // the usual case on a first page, which a plain statement answers at a fraction of the cost
-        if (only is not null && list is [var (single, opens)])
+        if (organisations is not null && list is [var (single, procedureIndex)])
             return new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>
             {
-                [(single.Id, single.Step)] = await TalliesAtAsync(single, only, today, opens, cancel),
+                [(single.Id, single.Step)] = await TalliesAtAsync(single, organisations, today, procedureIndex, cancel),
             };
-        var all = list.ToDictionary(
+        var talliesByCampaign = list.ToDictionary(
             entry => (entry.Campaign.Id, entry.Campaign.Step),
             entry => (entry.Opens, Tallies: new Dictionary<OrganisationId, Tally>())
         );
-        CaseId[] ids = [.. all.Keys.Select(key => key.Id)];
-        string[] steps = [.. all.Keys.Select(key => key.Step).Distinct()];
+        CaseId[] ids = [.. talliesByCampaign.Keys.Select(key => key.Id)];
+        string[] steps = [.. talliesByCampaign.Keys.Select(key => key.Step).Distinct()];
         await using var db = database.Open();
         var rows = db.Set<SubCaseCountRow>()
             .Where(row => ids.Contains(row.Parent) && steps.Contains(row.Step) && row.N != 0);
-        if (only is [_, ..])
+        if (organisations is [_, ..])
         {
             // PostgreSQL does not look up a third list in the index, but it does check a range there
-            var first = only.Min();
-            var last = only.Max();
+            var first = organisations.Min();
+            var last = organisations.Max();
             rows = rows.Where(row => row.Organisation.CompareTo(first) >= 0 && row.Organisation.CompareTo(last) <= 0);
         }
-        rows = only is not null
-            ? rows.Where(row => EF.Parameter(only).Contains(row.Organisation))
+        rows = organisations is not null
+            ? rows.Where(row => EF.Parameter(organisations).Contains(row.Organisation))
             : rows.GroupBy(row => new
                 {
                     row.Parent,
@@ -532,13 +532,13 @@ public sealed class CampaignStore(IDatabase database)
                 });
         foreach (var row in await rows.ToListAsync(cancel))
         {
-            if (!all.TryGetValue((row.Parent, row.Step), out var found))
+            if (!talliesByCampaign.TryGetValue((row.Parent, row.Step), out var found))
                 continue;
             if (!found.Tallies.TryGetValue(row.Organisation, out var tally))
                 found.Tallies.Add(row.Organisation, tally = new Tally(today, found.Opens));
             tally.Add(row.Counted, row.N);
         }
-        return all.ToDictionary(pair => pair.Key, pair => pair.Value.Tallies);
+        return talliesByCampaign.ToDictionary(pair => pair.Key, pair => pair.Value.Tallies);
     }
 
     /// <summary>
@@ -550,15 +550,15 @@ public sealed class CampaignStore(IDatabase database)
         int milestone,
         string path,
         DateOnly today,
-        int? opens,
+        int? procedureIndex,
         CancellationToken cancel
     )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
         var call = SubCaseStatements
-            .OfMilestone[milestone]
+            .ReadMilestoneCounts[milestone]
             .With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path));
-        await database.ReadAsync(cancel, new Query(call, row => Add(row, tallies, today, opens)));
+        await database.ReadAsync(cancel, new Query(call, row => Add(row, tallies, today, procedureIndex)));
         return tallies;
     }
 
@@ -579,7 +579,7 @@ public sealed class CampaignStore(IDatabase database)
         await database.OneAsync(ReadOpen.With(campaign.Id, campaign.Step), row => (int)row.Long(0), cancel);
 
     /// <summary>Returns those of the campaigns that still wait for a sub-case.</summary>
-    public async Task<HashSet<(CaseId Id, string Step)>> WithOpenAsync(
+    public async Task<HashSet<(CaseId Id, string Step)>> FilterWithOpenSubCasesAsync(
         IEnumerable<StoredCampaign> running,
         CancellationToken cancel
     )
@@ -619,7 +619,7 @@ public sealed class CampaignStore(IDatabase database)
 
     /// <summary>Checks whether this person is assigned to the launching step.</summary>
     public Task<bool> IsAssigneeAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
-        database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
+        database.AnyAsync(ReadIsAssignee.With(campaign.Id, campaign.Step, person), cancel);
 
     /// <summary>Returns everybody who is assigned to the launching step.</summary>
     public Task<List<(PersonId Person, string Name)>> AssigneesAsync(
@@ -629,7 +629,7 @@ public sealed class CampaignStore(IDatabase database)
         database.ListAsync(ReadAssignees.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
 
     /// <summary>Returns the launching cases whose campaigns count somebody in one of these units.</summary>
-    public async Task<HashSet<CaseId>> WithRowsInAsync(
+    public async Task<HashSet<CaseId>> FindWithRowsInUnitsAsync(
         IEnumerable<string> paths,
         IEnumerable<CaseId> launching,
         CancellationToken cancel

@@ -66,6 +66,6 @@ public sealed class OrganisationSnapshot
     public Value RecordedValue(OrganisationId organisation, string name) =>
         recordValues.GetValueOrDefault((organisation, name), Value.Empty);
 
-    public int CountOf(OrganisationId organisation, bool officials) =>
-        officials ? counts.GetValueOrDefault(organisation).Officials : counts.GetValueOrDefault(organisation).Members;
+    public int CountOf(OrganisationId organisation, bool fullMembersOnly) =>
+        fullMembersOnly ? counts.GetValueOrDefault(organisation).Officials : counts.GetValueOrDefault(organisation).Members;
 }

@@ -12,27 +12,27 @@ internal static class RelatedCaseLoader
 {
     private static readonly Statement ReadWithin = new(
         $"""
-        select s.case_id, coalesce(p.name, o.name), s.state, m.definition_version, s.step, s."row", {SubCaseStatements.Days}
+        select s.case_id, coalesce(p.name, o.name), s.state, m.definition_version, s.step, s."row", {SubCaseStatements.MilestoneColumns}
         from sub_cases s join campaigns m on m.case_id = s.parent and m.step = s.step join organisations o on o.id = s.organisation left join persons p on p.id = s.person left join {CaseRows.ForSystem} c on c.id = s.case_id
         where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and s.state in ('planned', 'open', 'done', 'ended') and (s.case_id is null or (s.case_id <> $4:case and c.procedure = $5:text and c.{ByClass.Unrestricted}))
         order by s.unit_path, s."row"
         """
     );
 
-    private static Statement About(string subject, Column type) =>
+    private static Statement BuildSubjectStatement(string subjectCondition, Column type) =>
         new(
             $"""
-            select c.id, c.subject_name, coalesce(s.state, case c.status when 'finished' then 'done' when 'withdrawn' then 'ended' else 'open' end), m.definition_version, s.step, coalesce(s."row", 0), {SubCaseStatements.Days}
+            select c.id, c.subject_name, coalesce(s.state, case c.status when 'finished' then 'done' when 'withdrawn' then 'ended' else 'open' end), m.definition_version, s.step, coalesce(s."row", 0), {SubCaseStatements.MilestoneColumns}
             from {CaseRows.ForAnybody} c left join sub_cases s on s.case_id = c.id and s.parent = c.parent left join campaigns m on m.case_id = s.parent and m.step = s.step
-            where {subject} and c.procedure = $2 and c.id <> $3 order by c.opened_at, c.number
+            where {subjectCondition} and c.procedure = $2 and c.id <> $3 order by c.opened_at, c.number
             """,
             type,
             Str,
             Case
         );
 
-    private static readonly Statement ReadAboutPerson = About("c.subject_person = $1", Int),
-        ReadAboutOrganisation = About($"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'", Int);
+    private static readonly Statement ReadAboutPerson = BuildSubjectStatement("c.subject_person = $1", Int),
+        ReadAboutOrganisation = BuildSubjectStatement($"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'", Int);
 
     public static async Task<ImmutableArray<RelatedCase>> ReadAsync(Func<Query[], Task> read, RelatedFact fact) =>
         (await ReadManyAsync(read, [fact]))[0];

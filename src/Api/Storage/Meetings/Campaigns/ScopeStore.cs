@@ -30,12 +30,12 @@ public sealed class ScopeStore(IDatabase database)
     private static readonly Statement ReadPeople = new(
         "select id from persons where unit_path >= $1:text and unit_path < $2:text"
     );
-    private static readonly Statement ReadMembers = Reading(HistoryColumn("record")),
-        ReadStates = Reading($"p.name, {HistoryColumn("state")}, {HistoryColumn("organisation")}");
+    private static readonly Statement ReadMembers = BuildStatement(HistoryColumn("record")),
+        ReadStates = BuildStatement($"p.name, {HistoryColumn("state")}, {HistoryColumn("organisation")}");
 
     // The SQL prevents a join and the use of the path index: with them PostgreSQL reads the whole province for each page. If several rows
     // of a person cover the day, the one written last counts.
-    private static Statement Reading(string columns) =>
+    private static Statement BuildStatement(string columns) =>
         new(
             $"""
             select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3:day and (n.valid_to is null or n.valid_to >= $3)) as answers
@@ -57,11 +57,11 @@ public sealed class ScopeStore(IDatabase database)
         OrganisationSnapshot.FromRecordsAsync(database, on, default);
 
     /// <summary>The people of a unit, page by page. A page is valid until the next one is asked for.</summary>
-    /// <param name="plain">read only name, state and cell, not the whole record</param>
+    /// <param name="basicFieldsOnly">read only name, state and cell, not the whole record</param>
     public async IAsyncEnumerable<List<MemberRecord>> MembersAsync(
         string path,
         DateOnly on,
-        bool plain,
+        bool basicFieldsOnly,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
@@ -74,13 +74,13 @@ public sealed class ScopeStore(IDatabase database)
             page.Clear();
             await database.ReadAsync(
                 cancel,
-                new Query((plain ? ReadStates : ReadMembers).With(ids[0], ids[^1], on, path, end), row =>
+                new Query((basicFieldsOnly ? ReadStates : ReadMembers).With(ids[0], ids[^1], on, path, end), row =>
                 {
                     // some people have no record on that day
-                    if (row.TextOrNull(plain ? 2 : 1) is not { } stateOrRecord)
+                    if (row.TextOrNull(basicFieldsOnly ? 2 : 1) is not { } stateOrRecord)
                         return;
                     page.Add(
-                        plain
+                        basicFieldsOnly
                             ? new MemberRecord(
                                 row.Person(0),
                                 row.Text(1),

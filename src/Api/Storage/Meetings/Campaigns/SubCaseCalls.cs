@@ -63,9 +63,9 @@ internal static class SubCaseCalls
             return [];
         var grassroots = GrassrootsOf(after.Organisation, directory, today);
         if (before is null)
-            return [SubCaseStatements.BeginOf(RowOf(after, after.Parent!, unitPath, grassroots))];
+            return [SubCaseStatements.BuildBeginCall(RowOf(after, after.Parent!, unitPath, grassroots))];
 
-        var adopter = accepted.Events.Only<CaseAdopted>().FirstOrDefault()?.Campaign.Case;
+        var adopter = accepted.Events.OfKind<CaseAdopted>().FirstOrDefault()?.Campaign.Case;
         var changes = new List<Call>();
         var adoption = new List<Call>();
         foreach (var campaign in after.AllCampaigns())
@@ -79,7 +79,7 @@ internal static class SubCaseCalls
             else if (campaign.HasLeft)
                 changes.Add(SubCaseStatements.Leave.With(row.Parent, row.Step, row.Row, after.Id));
             else if (moved || !AreSame(row, RowOf(before, earlier, unitPath, grassroots)))
-                changes.Add(SubCaseStatements.PutOf(row));
+                changes.Add(SubCaseStatements.BuildPutCall(row));
         }
         if (changes.Count == 0)
             return adoption;
@@ -94,7 +94,7 @@ internal static class SubCaseCalls
     }
 
     private static bool AreSame(SubCaseRow row, SubCaseRow other) =>
-        SubCaseStatements.PutOf(row).Values.SequenceEqual(SubCaseStatements.PutOf(other).Values);
+        SubCaseStatements.BuildPutCall(row).Values.SequenceEqual(SubCaseStatements.BuildPutCall(other).Values);
 
     /// <summary>The row has no case yet, so it is found by its key. If it is missing, the subject came after the launch.</summary>
     private static Call[] CallsForAdoption(SubCaseRow row)
@@ -104,7 +104,7 @@ internal static class SubCaseCalls
         [
             SubCaseStatements.LockRows.With(key),
             SubCaseStatements.UncountRows.With(key),
-            SubCaseStatements.PutOf(row with { Added = true }),
+            SubCaseStatements.BuildPutCall(row with { Added = true }),
             SubCaseStatements.CountRows.With(key),
         ];
     }
@@ -215,9 +215,9 @@ internal static class SubCaseCalls
     {
         foreach (var change in adjusted.Changes)
         {
-            object?[] row = [after.Id, adjusted.Step, change.Row, change.Row];
-            yield return SubCaseStatements.LockRows.With(row);
-            yield return SubCaseStatements.UncountRows.With(row);
+            object?[] rowRange = [after.Id, adjusted.Step, change.Row, change.Row];
+            yield return SubCaseStatements.LockRows.With(rowRange);
+            yield return SubCaseStatements.UncountRows.With(rowRange);
             yield return change.Added
                 ? SubCaseStatements.Plan.With(
                     after.Id,
@@ -229,7 +229,7 @@ internal static class SubCaseCalls
                     GrassrootsOf(change.Organisation, referenceData.Directory, today)
                 )
                 : SubCaseStatements.Remove.With(after.Id, adjusted.Step, change.Row, change.Ground);
-            yield return SubCaseStatements.CountRows.With(row);
+            yield return SubCaseStatements.CountRows.With(rowRange);
         }
         yield return SubCaseStatements.Reopen.With(after.Id, adjusted.Step);
     }

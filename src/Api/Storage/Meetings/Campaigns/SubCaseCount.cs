@@ -37,8 +37,8 @@ internal sealed class SubCaseCount(CaseId parent, string step)
 
     private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(
         SubCaseRow row,
-        int by
-    ) => ListKeys(row).Prepend("").Select(countKey => ((row.Grassroots, countKey), by));
+        int delta
+    ) => ListKeys(row).Prepend("").Select(countKey => ((row.Grassroots, countKey), delta));
 
     /// <summary>Checks whether two rows are equal in everything that <see cref="ListKeys"/> reads.</summary>
     private static bool AreAlike(SubCaseRow row, SubCaseRow other) =>
@@ -71,10 +71,10 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     /// <summary>Returns the count keys of a row, prefixed with its procedure's index unless that is 0.</summary>
     private static IEnumerable<string> ListKeys(SubCaseRow row)
     {
-        var opens = ScopeKey.From(row.Row).Opens;
-        return opens == 0
+        var procedureIndex = ScopeKey.From(row.Row).Opens;
+        return procedureIndex == 0
             ? CountKeysOf(row)
-            : CountKeysOf(row).Select(countKey => string.Create(CultureInfo.InvariantCulture, $"{opens}:{countKey}"));
+            : CountKeysOf(row).Select(countKey => string.Create(CultureInfo.InvariantCulture, $"{procedureIndex}:{countKey}"));
     }
 
     private static IEnumerable<string> CountKeysOf(SubCaseRow row)

@@ -18,7 +18,7 @@ internal static class SubCaseStatements
     private static readonly int[] Milestones = [.. Enumerable.Range(1, Campaign.MaxMilestones)];
 
     /// <summary>The columns of all milestones.</summary>
-    public static readonly string Days = string.Join(", ", Milestones.Select(n => $"due_{n}, reached_{n}"));
+    public static readonly string MilestoneColumns = string.Join(", ", Milestones.Select(n => $"due_{n}, reached_{n}"));
 
     private const string StatesWithCase = "('open', 'done', 'ended')";
     private const int MilestoneOffset = 6;
@@ -53,7 +53,7 @@ internal static class SubCaseStatements
     }
 
     // a planned row has only a state and perhaps "added", so the other keys are skipped; at a launch most rows are planned
-    private static Statement Count(int sign, string condition, params Column[] columns) =>
+    private static Statement BuildCountStatement(int sign, string condition, params Column[] columns) =>
         new(
             $"""
             insert into sub_case_counts (parent, step, organisation, counted, n)
@@ -70,18 +70,18 @@ internal static class SubCaseStatements
         OfUnit = "s.parent = $1 and s.unit_path = $2",
         OfAll = "s.parent = $1 and s.step = $2";
 
-    public static readonly Statement CountCase = Count(1, OfCase, Case),
-        UncountCase = Count(-1, OfCase, Case);
-    public static readonly ManyStatement CountCases = new(Count(1, "s.case_id in ($keys:case)").Sql)
+    public static readonly Statement CountCase = BuildCountStatement(1, OfCase, Case),
+        UncountCase = BuildCountStatement(-1, OfCase, Case);
+    public static readonly ManyStatement CountCases = new(BuildCountStatement(1, "s.case_id in ($keys:case)").Sql)
     {
         KeepsPlan = true,
     };
-    public static readonly ManyStatement UncountCases = new(Count(-1, "s.case_id in ($keys:case)").Sql)
+    public static readonly ManyStatement UncountCases = new(BuildCountStatement(-1, "s.case_id in ($keys:case)").Sql)
     {
         KeepsPlan = true,
     };
-    public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long),
-        UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
+    public static readonly Statement CountRows = BuildCountStatement(1, OfRows, Case, Str, Long, Long),
+        UncountRows = BuildCountStatement(-1, OfRows, Case, Str, Long, Long);
 
     /// <summary>Adds to the stored counts an amount that the caller has calculated: see <see cref="SubCaseCount"/>.</summary>
     public static readonly Statement AddCount = new(
@@ -94,8 +94,8 @@ internal static class SubCaseStatements
         PutsRow = true,
     };
 
-    public static readonly Statement CountUnit = Count(1, OfUnit, Case, Str),
-        UncountUnit = Count(-1, OfUnit, Case, Str);
+    public static readonly Statement CountUnit = BuildCountStatement(1, OfUnit, Case, Str),
+        UncountUnit = BuildCountStatement(-1, OfUnit, Case, Str);
 
     /// <summary>
     /// Counts a newly stored scope, in which each subject is planned or has a reason for getting no case. Similar rows are grouped first,
@@ -117,7 +117,7 @@ internal static class SubCaseStatements
     /// <summary>
     /// Reads the counts of one unit without storing them. It serves units below the grassroots organisations, which have no stored sums.
     /// </summary>
-    public static readonly Statement Within = new(
+    public static readonly Statement ReadUnitCounts = new(
         $"""
         select counted, count(*) from (select {PrefixedKey} from (select s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text) two) one
         where counted is not null group by counted
@@ -125,7 +125,7 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Reads the counts of one unit for several campaigns.</summary>
-    public static readonly ManyStatement WithinMany = new(
+    public static readonly ManyStatement ReadUnitCountsOfMany = new(
         $"""
         select parent, step, counted, count(*) from (select parent, step, {PrefixedKey} from (select s.parent, s.step, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys:case) and s.unit_path >= $1:text and s.unit_path < $2:text) two) one
         where counted is not null group by parent, step, counted
@@ -133,17 +133,17 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Returns the condition that a sub-case has a milestone: it has a due date for it, or has reached it.</summary>
-    public static string Has(int milestone) =>
+    public static string HasMilestone(int milestone) =>
         $"(s.due_{milestone + 1} is not null or s.reached_{milestone + 1} is not null)";
 
     /// <summary>Reads the counts of only the sub-cases that have a milestone, by grassroots organisation.</summary>
-    public static readonly ImmutableArray<Statement> OfMilestone =
+    public static readonly ImmutableArray<Statement> ReadMilestoneCounts =
     [
         .. Enumerable
             .Range(0, Campaign.MaxMilestones)
             .Select(milestone => new Statement(
                 $"""
-                select grassroots, counted, count(*) from (select grassroots, {PrefixedKey} from (select s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {Has(
+                select grassroots, counted, count(*) from (select grassroots, {PrefixedKey} from (select s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {HasMilestone(
                     milestone
                 )}) two) one
                 where counted is not null group by grassroots, counted
@@ -188,7 +188,7 @@ internal static class SubCaseStatements
     // a subject who was removed from the scope stays removed, whatever the case does
     public static readonly Statement Put = new(
         $"""
-        insert into sub_cases (parent, step, "row", case_id, organisation, person, unit_path, grassroots, state, result, done_on, late, next_due, added, undone_by, structure, shown, {Days})
+        insert into sub_cases (parent, step, "row", case_id, organisation, person, unit_path, grassroots, state, result, done_on, late, next_due, added, undone_by, structure, shown, {MilestoneColumns})
         values ({string.Join(", ", Enumerable.Range(1, 17 + Campaign.MaxMilestones * 2).Select(n => $"${n}"))})
         on conflict (parent, step, "row") do update set case_id = excluded.case_id, organisation = excluded.organisation, unit_path = excluded.unit_path, grassroots = excluded.grassroots,
         state = case when sub_cases.state = 'removed' then 'removed' else excluded.state end, result = excluded.result, done_on = excluded.done_on, late = excluded.late, next_due = excluded.next_due,
@@ -222,7 +222,7 @@ internal static class SubCaseStatements
 
     /// <summary>
     /// Stores a new case in a planned row. There is one statement for each number of milestones. Later results are not set yet. The row's
-    /// place in the tree is left unchanged, so its indexes are not touched: see <see cref="Place"/>.
+    /// place in the tree is left unchanged, so its indexes are not touched: see <see cref="MoveRow"/>.
     /// </summary>
     private static readonly ImmutableArray<Statement> Begin =
     [
@@ -287,7 +287,7 @@ internal static class SubCaseStatements
     ];
 
     /// <summary>Moves a row whose case was opened at another place in the tree than planned.</summary>
-    public static readonly Statement Place = new(
+    public static readonly Statement MoveRow = new(
         "update sub_cases set organisation = $4:int, unit_path = $5:text, grassroots = $6:int where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
@@ -387,7 +387,7 @@ internal static class SubCaseStatements
         "update campaigns set state = $3:text where case_id = $1:case and step = $2:text"
     );
 
-    /// <summary>Reads the columns of <see cref="Days"/>, starting at the given column.</summary>
+    /// <summary>Reads the columns of <see cref="MilestoneColumns"/>, starting at the given column.</summary>
     public static ImmutableArray<MilestoneDay> DaysOf(Row row, int first) =>
         [
             .. Enumerable
@@ -395,7 +395,7 @@ internal static class SubCaseStatements
                 .Select(n => new MilestoneDay(row.DayOrNull(first + n * 2), row.DayOrNull(first + n * 2 + 1))),
         ];
 
-    public static Call PutOf(SubCaseRow row) =>
+    public static Call BuildPutCall(SubCaseRow row) =>
         Put.With([
             row.Parent,
             row.Step,
@@ -418,10 +418,10 @@ internal static class SubCaseStatements
         ]);
 
     /// <summary>Returns the call that stores the row of a case that has just been opened.</summary>
-    public static Call BeginOf(SubCaseRow row)
+    public static Call BuildBeginCall(SubCaseRow row)
     {
         if (row is not { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null })
-            return PutOf(row);
+            return BuildPutCall(row);
         return Begin[row.Milestones.Length]
             .With([
                 row.Parent,

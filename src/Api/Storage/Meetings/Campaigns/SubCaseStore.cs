@@ -74,13 +74,13 @@ public sealed class SubCaseStore(IDatabase database)
                 [Case, Str, Str, Str, .. Enumerable.Repeat(Day, PlanDays)]
             )),
     ];
-    public const int MaxGone = 200;
+    public const int MaxDissolvedOrEnded = 200;
 
     // an organisation whose case ended without being done has also left the scope; somebody must give the reason
-    private static readonly Statement ReadGone = new(
+    private static readonly Statement ReadDissolvedOrEnded = new(
         $"""
         select s.organisation, o.dissolved, o.successor from sub_cases s join organisations o on o.id = s.organisation
-        where s.parent = $1:case and s.step = $2:text and s.person is null and ((s.state in ('planned', 'open') and o.dissolved < $3:day) or s.state = 'ended') order by s."row" limit {MaxGone}
+        where s.parent = $1:case and s.step = $2:text and s.person is null and ((s.state in ('planned', 'open') and o.dissolved < $3:day) or s.state = 'ended') order by s."row" limit {MaxDissolvedOrEnded}
         """
     );
     private static readonly Statement ReadRows = new(
@@ -92,16 +92,16 @@ public sealed class SubCaseStore(IDatabase database)
     private static readonly Statement ReadExcluded = new(
         "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and s.state = 'excluded' order by 1"
     );
-    public const int Size = 50;
+    public const int PageSize = 50;
     private static readonly DateOnly Never = new(9999, 12, 31);
 
     private static readonly string Columns =
-        $"s.\"row\", s.case_id, s.organisation, s.person, s.unit_path, s.grassroots, s.state, s.added, s.reason, s.result, s.done_on, s.late, s.next_due, s.undone_by, s.structure, s.shown, {SubCaseStatements.Days}, c.number, coalesce(c.subject_name, p.name)";
+        $"s.\"row\", s.case_id, s.organisation, s.person, s.unit_path, s.grassroots, s.state, s.added, s.reason, s.result, s.done_on, s.late, s.next_due, s.undone_by, s.structure, s.shown, {SubCaseStatements.MilestoneColumns}, c.number, coalesce(c.subject_name, p.name)";
 
     private static readonly ConcurrentDictionary<(string Filter, bool ByDue), Statement> Statements = [];
 
     // within one commune, late cases come first; across many communes, the order is that of the tree
-    private static Statement Reading(string filter, bool byDue) =>
+    private static Statement GetPageStatement(string filter, bool byDue) =>
         Statements.GetOrAdd((filter, byDue), key => new Statement(
             $"""
             select {Columns} from sub_cases s left join {CaseRows.ForViewer} c on c.id = s.case_id left join persons p on p.id = s.person
@@ -113,7 +113,7 @@ public sealed class SubCaseStore(IDatabase database)
                     ? "(coalesce(s.next_due, $5:day) > $6:day or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7:text or (s.unit_path = $7 and s.\"row\" > $8:long))))"
                     : "$5:day >= $6:day and (s.unit_path > $7:text or (s.unit_path = $7 and s.\"row\" > $8:long))"
             )}
-            order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
+            order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {PageSize + 1}
             """.Replace(
                 "$today",
                 "$9",
@@ -136,15 +136,15 @@ public sealed class SubCaseStore(IDatabase database)
     {
         if (ConditionOf(filter.Show, settings) is not { } condition)
             throw RefusedQueryException.WrongValue("show");
-        if (filter.Units?.MilestoneIn(settings) is { } only)
-            condition += $" and {SubCaseStatements.Has(only)}";
+        if (filter.Units?.MilestoneIn(settings) is { } milestone)
+            condition += $" and {SubCaseStatements.HasMilestone(milestone)}";
         var (afterDue, afterPath, afterRow) =
             Cursor.Read(filter.Cursor, CursorParts) is [var due, var unit, var number]
             && Dates.ParseIsoOrNull(due) is { } day
             && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
                 ? (day, unit, last)
                 : (DateOnly.MinValue, "", -1L);
-        var call = Reading(condition, byDue)
+        var call = GetPageStatement(condition, byDue)
             .With(
                 campaign.Id,
                 campaign.Step,
@@ -162,10 +162,10 @@ public sealed class SubCaseStore(IDatabase database)
                 filter.Opens is { } opens ? (long)opens : null
             );
         var rows = await database.ListAsync(call, row => Read(campaign, row), cancel);
-        if (rows.Count <= Size)
+        if (rows.Count <= PageSize)
             return ([.. rows], null);
-        var end = rows[Size - 1].Row;
-        return ([.. rows.Take(Size)], Cursor.Write((end.NextDue ?? Never).ToIso(), end.UnitPath, end.Row));
+        var lastOfPage = rows[PageSize - 1].Row;
+        return ([.. rows.Take(PageSize)], Cursor.Write((lastOfPage.NextDue ?? Never).ToIso(), lastOfPage.UnitPath, lastOfPage.Row));
     }
 
     /// <summary>Counts a unit below the grassroots organisations from its rows.</summary>
@@ -174,13 +174,13 @@ public sealed class SubCaseStore(IDatabase database)
         string path,
         DateOnly today,
         CancellationToken cancel,
-        int? opens = null
+        int? procedureIndex = null
     )
     {
-        var tally = new Tally(today, opens);
+        var tally = new Tally(today, procedureIndex);
         await database.ReadAsync(
             cancel,
-            new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)), row =>
+            new Query(SubCaseStatements.ReadUnitCounts.With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)), row =>
                 tally.Add(row.Text(0), (int)row.Long(1))
             )
         );
@@ -195,7 +195,7 @@ public sealed class SubCaseStore(IDatabase database)
     )
     {
         var counts = new List<((CaseId, string) Of, (string, int) One)>();
-        var queries = SubCaseStatements.WithinMany.BuildQueries(
+        var queries = SubCaseStatements.ReadUnitCountsOfMany.BuildQueries(
             launching,
             row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))),
             path,
@@ -206,7 +206,7 @@ public sealed class SubCaseStore(IDatabase database)
     }
 
     /// <summary>Returns each case's open task that is due first. Other people's restricted tasks come last.</summary>
-    public async Task<IReadOnlyDictionary<CaseId, OpenWork>> WorkAsync(
+    public async Task<IReadOnlyDictionary<CaseId, OpenWork>> FirstOpenTasksAsync(
         IReadOnlyCollection<CaseId> cases,
         PersonId viewer,
         CancellationToken cancel
@@ -224,7 +224,7 @@ public sealed class SubCaseStore(IDatabase database)
                 item.Due,
                 item.Item,
                 item.SheetGroup,
-                IsSecret = item.Class >= NeedToKnow.From,
+                IsSecret = item.Class >= NeedToKnow.LowestRestrictedClass,
                 IsOwn = db.WorkItemAssignees.Any(assignee =>
                     assignee.CaseId == item.CaseId
                     && assignee.Item == item.Item
@@ -303,8 +303,8 @@ public sealed class SubCaseStore(IDatabase database)
 
     private static ListedSubCase Read(StoredCampaign campaign, Row row)
     {
-        const int first = 16;
-        const int number = first + Campaign.MaxMilestones * 2;
+        const int firstMilestoneColumn = 16;
+        const int numberColumn = firstMilestoneColumn + Campaign.MaxMilestones * 2;
         return new(
             new SubCaseRow
             {
@@ -326,10 +326,10 @@ public sealed class SubCaseStore(IDatabase database)
                 UndoneBy = row.TextOrNull(13),
                 Structure = row.IntOrNull(14),
                 Shown = row.DecryptedTextOrNull(15),
-                Milestones = SubCaseStatements.DaysOf(row, first),
+                Milestones = SubCaseStatements.DaysOf(row, firstMilestoneColumn),
             },
-            row.TextOrNull(number),
-            row.IsNull(number) ? row.TextOrNull(number + 1) : row.DecryptedText(number + 1)
+            row.TextOrNull(numberColumn),
+            row.IsNull(numberColumn) ? row.TextOrNull(numberColumn + 1) : row.DecryptedText(numberColumn + 1)
         );
     }
 
@@ -357,7 +357,7 @@ public sealed class SubCaseStore(IDatabase database)
         CancellationToken cancel
     ) =>
         database.ListAsync(
-            ReadGone.With(campaign.Id, campaign.Step, today),
+            ReadDissolvedOrEnded.With(campaign.Id, campaign.Step, today),
             row => (row.Organisation(0), row.DayOrNull(1), !row.IsNull(2)),
             cancel
         );

@@ -4,8 +4,8 @@ using Procedures.Rules;
 namespace Procedures.Api.Storage.Meetings.Campaigns;
 
 /// <summary>The counts of some sub-cases on a date: sums of what <see cref="SubCaseStatements"/> writes.</summary>
-/// <param name="opens">the index of one procedure that the step opens, from 0; null for all together</param>
-public sealed class Tally(DateOnly today, int? opens = null)
+/// <param name="procedureIndex">the index of one procedure that the step opens, from 0; null for all together</param>
+public sealed class Tally(DateOnly today, int? procedureIndex = null)
 {
     public int Planned { get; private set; }
     public int Open { get; private set; }
@@ -59,20 +59,20 @@ public sealed class Tally(DateOnly today, int? opens = null)
     /// <summary>
     /// Calculates the allowed number of each capped result. Call it for one grassroots organisation, whose committee decides.
     /// </summary>
-    public void CalculateAllowed(Campaign campaign, Func<string, RuleValue> rule)
+    public void CalculateAllowed(Campaign campaign, Func<string, RuleValue> ruleOf)
     {
         foreach (var result in campaign.Results)
         {
-            if (result.Most is not { } most || rule(most.Rule).Content is not CapRule cap)
+            if (result.Most is not { } limit || ruleOf(limit.Rule).Content is not CapRule cap)
                 continue;
             var sizes = Groups
-                .Where(group => most.Among.Contains(group.Key.Result))
+                .Where(group => limit.Among.Contains(group.Key.Result))
                 .GroupBy(group => group.Key.Group)
                 .ToDictionary(group => group.Key, group => group.Sum(pair => pair.Value));
             Allowed[result.Id] = Allowance.Compute(
                 cap,
                 sizes,
-                campaign.Groups is { } order && rule(order).Content is ListRule list ? list.Items : []
+                campaign.Groups is { } order && ruleOf(order).Content is ListRule list ? list.Items : []
             );
         }
     }
@@ -85,10 +85,10 @@ public sealed class Tally(DateOnly today, int? opens = null)
             && countKey.IndexOf(':', StringComparison.Ordinal) is > 0 and var end
         )
         {
-            if (opens is null || opens == int.Parse(countKey.AsSpan(0, end), CultureInfo.InvariantCulture))
+            if (procedureIndex is null || procedureIndex == int.Parse(countKey.AsSpan(0, end), CultureInfo.InvariantCulture))
                 AddUnprefixed(countKey[(end + 1)..], amount);
         }
-        else if (opens is null or 0)
+        else if (procedureIndex is null or 0)
             AddUnprefixed(countKey, amount);
     }
 

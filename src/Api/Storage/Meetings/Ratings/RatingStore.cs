@@ -75,17 +75,17 @@ public sealed class RatingStore(IDatabase database)
         """
     );
 
-    private const string Rated = $"""
+    private const string SelectRatings = $"""
         select r.id, r.person, r.organisation, coalesce(p.name, o.name, ''), coalesce(r.object, 'member'), r.grade, r.data, r.state, r.unit_path from records r left join persons p on p.id = r.person left join organisations o on o.id = r.organisation
         where {IsValidRating} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and ($3:text is null or r.grade = $3) and (r.state is not null or not $4:flag)
         """;
 
     private static readonly Statement ReadPlace = new(
-        $"{Rated} and r.unit_path = $5:text and r.id > $6:long order by r.id limit $7:int"
+        $"{SelectRatings} and r.unit_path = $5:text and r.id > $6:long order by r.id limit $7:int"
     );
 
     // no "order by" with many keys: it could make the database read all records in that order
-    private static readonly ManyStatement ReadPlaces = new($"{Rated} and r.unit_path in ($keys:text)");
+    private static readonly ManyStatement ReadPlaces = new($"{SelectRatings} and r.unit_path in ($keys:text)");
 
     private static readonly ManyStatement ReadYears = new(
         $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys:int) and {IsValidRating} and r.year is not null and coalesce(r.object, 'member') <> 'leader'"
@@ -110,7 +110,7 @@ public sealed class RatingStore(IDatabase database)
         """
     );
 
-    private readonly ConcurrentDictionary<int, ((long, long, long) Stamp, YearRatings Ratings)> counted = [];
+    private readonly ConcurrentDictionary<int, ((long, long, long) Stamp, YearRatings Ratings)> countsByYear = [];
 
     /// <summary>Counts a year's ratings. They are counted again only when the records have changed.</summary>
     public async Task<YearRatings> CountAsync(int year, CancellationToken cancel = default)
@@ -120,12 +120,12 @@ public sealed class RatingStore(IDatabase database)
             row => (row.Long(0), row.Long(1), row.Long(2)),
             cancel
         );
-        if (counted.TryGetValue(year, out var known) && known.Stamp == stamp)
-            return known.Ratings;
+        if (countsByYear.TryGetValue(year, out var cached) && cached.Stamp == stamp)
+            return cached.Ratings;
         var counts = new List<(string, RatingCount)>();
         await database.ReadAsync(cancel, new Query(ReadCounts.With(year), Add));
         var ratings = new YearRatings(counts);
-        counted[year] = (stamp, ratings);
+        countsByYear[year] = (stamp, ratings);
         return ratings;
 
         void Add(Row row)
@@ -151,7 +151,7 @@ public sealed class RatingStore(IDatabase database)
         int count,
         CancellationToken cancel = default
     ) =>
-        await database.ListAsync(ReadPlace.With(year, @object, grade, underReview, path, after, count), Rating, cancel);
+        await database.ListAsync(ReadPlace.With(year, @object, grade, underReview, path, after, count), ReadRating, cancel);
 
     /// <summary>Returns all ratings that were decided in these organisations, by path.</summary>
     public async Task<ILookup<string, StoredRating>> ListAsync(
@@ -166,7 +166,7 @@ public sealed class RatingStore(IDatabase database)
         var ratings = new List<(string Path, StoredRating Rating)>();
         var queries = ReadPlaces.BuildQueries(
             paths,
-            row => ratings.Add((row.Text(8), Rating(row))),
+            row => ratings.Add((row.Text(8), ReadRating(row))),
             year,
             @object,
             grade,
@@ -176,7 +176,7 @@ public sealed class RatingStore(IDatabase database)
         return ratings.OrderBy(rating => rating.Rating.Id).ToLookup(rating => rating.Path, rating => rating.Rating);
     }
 
-    private static StoredRating Rating(Row row)
+    private static StoredRating ReadRating(Row row)
     {
         using var data = JsonDocument.Parse(row.Text(6));
         return new(

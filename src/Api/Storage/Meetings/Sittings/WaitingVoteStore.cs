@@ -34,7 +34,7 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
         await using var db = database.Open();
         var running = db.CasesVisibleTo(scope).Where(row => row.Status == CaseStatus.Running);
         var versions = await running.Select(row => row.DefinitionVersion).Distinct().ToListAsync();
-        var steps = versions.SelectMany(VotesIn).Distinct().ToArray();
+        var steps = versions.SelectMany(VoteStepsIn).Distinct().ToArray();
         var votes =
             from row in running
             join item in db.WorkItems on row.Id equals item.CaseId
@@ -83,7 +83,7 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
             .ToListAsync();
     }
 
-    private IEnumerable<string> VotesIn(string version) =>
-        referenceData.Current.Definitions.Find(version)?.Nodes.Values.Where(WaitingVote.IsAt).Select(step => step.Id)
+    private IEnumerable<string> VoteStepsIn(string version) =>
+        referenceData.Current.Definitions.Find(version)?.Nodes.Values.Where(WaitingVote.IsCommitteeVote).Select(step => step.Id)
         ?? [];
 }

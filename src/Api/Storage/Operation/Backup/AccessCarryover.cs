@@ -17,9 +17,9 @@ internal sealed class AccessCarryover(
     string?[] databaseKeys
 )
 {
-    private const string Secret = "totp_secret";
-    private const string Stamp = "stamp";
-    private const string Lost = "lost";
+    private const string SecretColumn = "totp_secret";
+    private const string StampColumn = "stamp";
+    private const string LostColumn = "lost";
 
     private static readonly Statement EndPost = new("update positions set valid_to = $2:day where id = $1:int");
 
@@ -34,16 +34,16 @@ internal sealed class AccessCarryover(
     public IEnumerable<Call> Calls()
     {
         var accounts = Accounts();
-        var feeds = StillValid(accounts, facts => facts.CalendarFeeds, owner: "person");
+        var feeds = RestampValidRows(accounts, facts => facts.CalendarFeeds, ownerColumn: "person");
         return
         [
-            .. SignInKeys.Dropping,
-            .. restored.Sessions.Replacing([]),
-            .. restored.Accounts.Replacing(accounts.Select(account => account.Carried)),
-            .. restored.Passkeys.Replacing(Passkeys(accounts)),
-            .. restored.CalendarFeeds.Replacing(isComplete ? feeds : []),
-            .. restored.ServiceAccounts.Replacing(ServiceAccounts()),
-            .. EndingPosts(),
+            .. SignInKeys.DeleteKeyCalls,
+            .. restored.Sessions.BuildReplaceCalls([]),
+            .. restored.Accounts.BuildReplaceCalls(accounts.Select(account => account.Carried)),
+            .. restored.Passkeys.BuildReplaceCalls(Passkeys(accounts)),
+            .. restored.CalendarFeeds.BuildReplaceCalls(isComplete ? feeds : []),
+            .. restored.ServiceAccounts.BuildReplaceCalls(ServiceAccounts()),
+            .. BuildEndPostCalls(),
         ];
     }
 
@@ -54,7 +54,7 @@ internal sealed class AccessCarryover(
         [
             .. from account in restored.Accounts.Rows
             let latest = newest[(account["user_name"], account["person"])]
-            let carried = WithCredentials(account, latest.Row, latest.Source).SetItem(Stamp, Credentials.NewStamp())
+            let carried = WithCredentials(account, latest.Row, latest.Source).SetItem(StampColumn, Credentials.NewStamp())
             select new CarriedAccount(latest.Source, latest.Row, isComplete ? carried : WithoutSingleUse(carried)),
         ];
     }
@@ -62,15 +62,15 @@ internal sealed class AccessCarryover(
     private StoredRow WithCredentials(StoredRow account, StoredRow latest, LastingFacts source)
     {
         var carried = account.SetItems(latest);
-        if (source == restored || latest.GetValueOrDefault(Secret) is not string secret)
+        if (source == restored || latest.GetValueOrDefault(SecretColumn) is not string secret)
             return carried;
         if (ciphers[source] is { } from && ciphers[restored] is { } to)
-            return carried.SetItem(Secret, to.Encrypt(from.Decrypt(secret)));
+            return carried.SetItem(SecretColumn, to.Encrypt(from.Decrypt(secret)));
         // a new second factor comes with a new stamp
-        if (account.GetValueOrDefault(Secret) is string same && Equals(account[Stamp], latest[Stamp]))
-            return carried.SetItem(Secret, same);
+        if (account.GetValueOrDefault(SecretColumn) is string restoredSecret && Equals(account[StampColumn], latest[StampColumn]))
+            return carried.SetItem(SecretColumn, restoredSecret);
         // the factor is unreadable, and the password alone must not be enough
-        return Without(carried, Secret, "totp_step", "recovery_hashes", "password_hash", "recovery_address");
+        return ClearColumns(carried, SecretColumn, "totp_step", "recovery_hashes", "password_hash", "recovery_address");
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ internal sealed class AccessCarryover(
     {
         if (account.GetValueOrDefault("recovery_hashes") is not null)
             account = account.SetItem("recovery_hashes", "");
-        return account.GetValueOrDefault("one_time") is true ? Without(account, "password_hash") : account;
+        return account.GetValueOrDefault("one_time") is true ? ClearColumns(account, "password_hash") : account;
     }
 
     /// <summary>
@@ -88,27 +88,27 @@ internal sealed class AccessCarryover(
     /// database has no "lost" column, because it would count as a working passkey there.
     /// </summary>
     private IEnumerable<StoredRow> Passkeys(CarriedAccount[] accounts) =>
-        StillValid(accounts, facts => facts.Passkeys, owner: "user_name")
-            .Select(passkey => isComplete ? passkey : passkey.SetItem(Lost, true))
-            .Where(passkey => restored.Passkeys.Has(Lost) || passkey.GetValueOrDefault(Lost) is not true);
+        RestampValidRows(accounts, facts => facts.Passkeys, ownerColumn: "user_name")
+            .Select(passkey => isComplete ? passkey : passkey.SetItem(LostColumn, true))
+            .Where(passkey => restored.Passkeys.HasColumn(LostColumn) || passkey.GetValueOrDefault(LostColumn) is not true);
 
     /// <summary>
     /// These rows work only while they have their account's stamp. Returns those that still have it, with the new
     /// stamp.
     /// </summary>
-    private static IEnumerable<StoredRow> StillValid(
+    private static IEnumerable<StoredRow> RestampValidRows(
         CarriedAccount[] accounts,
         Func<LastingFacts, StoredTable> table,
-        string owner
+        string ownerColumn
     )
     {
         return from source in accounts.GroupBy(account => account.Source)
             from row in table(source.Key).Rows.Join(source, OwnerOf, account => OwnerOf(account.Latest), Restamped)
             select row;
 
-        (object?, object?) OwnerOf(StoredRow row) => (row[owner], row.GetValueOrDefault(Stamp));
+        (object?, object?) OwnerOf(StoredRow row) => (row[ownerColumn], row.GetValueOrDefault(StampColumn));
 
-        static StoredRow Restamped(StoredRow row, CarriedAccount account) => row.SetItem(Stamp, account.Carried[Stamp]);
+        static StoredRow Restamped(StoredRow row, CarriedAccount account) => row.SetItem(StampColumn, account.Carried[StampColumn]);
     }
 
     private IEnumerable<StoredRow> ServiceAccounts()
@@ -119,7 +119,7 @@ internal sealed class AccessCarryover(
         );
     }
 
-    private IEnumerable<Call> EndingPosts()
+    private IEnumerable<Call> BuildEndPostCalls()
     {
         var newest = Newest(facts => facts.Posts, KeyOf);
         foreach (var post in restored.Posts.Rows)
@@ -147,6 +147,6 @@ internal sealed class AccessCarryover(
         return newest;
     }
 
-    private static StoredRow Without(StoredRow row, params string[] columns) =>
+    private static StoredRow ClearColumns(StoredRow row, params string[] columns) =>
         row.SetItems(columns.Select(column => KeyValuePair.Create<string, object?>(column, null)));
 }

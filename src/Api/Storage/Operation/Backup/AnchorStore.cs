@@ -163,7 +163,7 @@ public sealed class AnchorStore(IDatabase database)
         private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         private readonly byte[] envelope = new byte[20];
         private readonly Instant until;
-        private CaseId? latest;
+        private CaseId? lastCase;
         private int entries,
             cases;
 
@@ -178,9 +178,9 @@ public sealed class AnchorStore(IDatabase database)
 
         public void Add(CaseId @case, int number, byte[] entry)
         {
-            if (@case != latest)
+            if (@case != lastCase)
                 cases++;
-            latest = @case;
+            lastCase = @case;
             entries++;
             @case.Value.TryWriteBytes(envelope, bigEndian: true, out _);
             BinaryPrimitives.WriteInt32BigEndian(envelope.AsSpan(16), number);

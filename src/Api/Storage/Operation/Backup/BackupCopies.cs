@@ -20,12 +20,12 @@ public sealed class BackupCopies(
     /// <summary>Only files with the name of a nightly backup are ever deleted.</summary>
     private const string NightlyNames = "????-??-??-????*.db";
 
-    private static readonly TimeSpan KeepingTime = TimeSpan.FromDays(30);
+    private static readonly TimeSpan RetentionPeriod = TimeSpan.FromDays(30);
 
     /// <returns>the path of the copy</returns>
     public async Task<string> CopyAsync(string file)
     {
-        var folder = await FolderAsync(file);
+        var folder = await RequireCopyFolderAsync(file);
         var copy = Path.Combine(folder, Path.GetFileName(file));
         try
         {
@@ -36,7 +36,7 @@ public sealed class BackupCopies(
             }
             await ConfirmAsync(file, await HashOfAsync(copy));
             foreach (var old in new DirectoryInfo(folder).GetFiles(NightlyNames))
-                if (time.GetUtcNow() - old.LastWriteTimeUtc > KeepingTime)
+                if (time.GetUtcNow() - old.LastWriteTimeUtc > RetentionPeriod)
                     old.Delete();
             return copy;
         }
@@ -67,7 +67,7 @@ public sealed class BackupCopies(
     /// Returns the folder for copies, which must be on another disk. If a network share is not mounted, its path is an
     /// ordinary folder on the server's own disk.
     /// </summary>
-    private async Task<string> FolderAsync(string file)
+    private async Task<string> RequireCopyFolderAsync(string file)
     {
         RequireFile(file);
         if (configuration[Setting] is not { Length: > 0 } folder || !Directory.Exists(folder))
@@ -76,8 +76,8 @@ public sealed class BackupCopies(
                 $"{Setting}: name an existing folder on another machine or disk."
             );
         var disk = await DiskOfAsync(folder);
-        var ownDisk = await DiskOfAsync(database is SqliteStore sqlite ? sqlite.File : file);
-        if (disk == ownDisk || disk is "tmpfs" or "ramfs")
+        var dataDisk = await DiskOfAsync(database is SqliteStore sqlite ? sqlite.File : file);
+        if (disk == dataDisk || disk is "tmpfs" or "ramfs")
             throw new ConfigurationFaultException(
                 $"{Setting}: {folder} không nằm ở ổ đĩa khác với dữ liệu. Đề nghị xem thư mục đó đã được gắn (mount) chưa.",
                 $"{Setting}: {folder} is not on another disk than the data. Check that it is mounted."

@@ -8,14 +8,14 @@ namespace Procedures.Api.Storage.Operation.Backup;
 public sealed class BackupKey(IConfiguration configuration)
 {
     private const string Setting = "Backup:Key";
-    private const int LeastLength = 24;
+    private const int MinLength = 24;
 
     public string? Value { get; } =
         configuration[Setting] is not { Length: > 0 } key ? null
-        : key.Length >= LeastLength ? key
+        : key.Length >= MinLength ? key
         : throw new ConfigurationFaultException(
-            $"{Setting}: khóa cần ít nhất {LeastLength} ký tự; một khóa tốt: openssl rand -base64 32.",
-            $"{Setting}: the key must be at least {LeastLength} characters long. To generate one, run: openssl rand -base64 32."
+            $"{Setting}: khóa cần ít nhất {MinLength} ký tự; một khóa tốt: openssl rand -base64 32.",
+            $"{Setting}: the key must be at least {MinLength} characters long. To generate one, run: openssl rand -base64 32."
         );
 
     public bool IsSet => Value is not null;

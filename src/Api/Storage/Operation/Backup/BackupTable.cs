@@ -23,7 +23,7 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
         );
     }
 
-    public IEnumerable<object?[]> Rows(DbConnection connection, DbTransaction snapshot)
+    public IEnumerable<object?[]> ReadRows(DbConnection connection, DbTransaction snapshot)
     {
         using var command = connection.CreateCommand();
         command.Transaction = snapshot;

@@ -57,17 +57,17 @@ public sealed class Backups
                 "There are restricted cases, so the backup must be encrypted. "
                     + "Set Backup:Key (generate one with openssl rand -base64 32) and keep a copy of the key elsewhere."
             );
-        var part = file + ".part";
+        var partialFile = file + ".part";
         try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             if (key.IsSet || forTests)
                 await WorkFolders.WithFileAsync(store, plainFile =>
-                    WriteThroughAsync(plainFile, part, forTests, cancel)
+                    WritePartialFileAsync(plainFile, partialFile, forTests, cancel)
                 );
             else
-                await WriteThroughAsync(part, part, forTests, cancel);
-            DurableFile.Move(part, file);
+                await WritePartialFileAsync(partialFile, partialFile, forTests, cancel);
+            DurableFile.Move(partialFile, file);
             return AdviceAboutKey(file);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -80,12 +80,12 @@ public sealed class Backups
         }
         finally
         {
-            Remove(part);
+            DeleteSqliteFiles(partialFile);
         }
     }
 
     /// <param name="plainFile">receives the unencrypted copy</param>
-    private async Task WriteThroughAsync(string plainFile, string part, bool forTests, CancellationToken cancel)
+    private async Task WritePartialFileAsync(string plainFile, string partialFile, bool forTests, CancellationToken cancel)
     {
         // only its owner may read the file: it holds all the office's data and the keys of its sessions
         await using (File.Open(plainFile, OwnerOnly(FileMode.Create))) { }
@@ -93,18 +93,18 @@ public sealed class Backups
         if (store is SqliteStore sqlite)
             await sqlite.SaveAsync(plainFile, cancel);
         else
-            await SaveAsync(plainFile, cancel);
+            await SaveFromPostgresAsync(plainFile, cancel);
         progress.Begin("Đang ghi tệp", "Writing the file");
         if (forTests)
             await TestCopy.MakeAsync(plainFile, databaseKey, cancel);
         if (key.Value is { } secret)
         {
             await using var from = File.OpenRead(plainFile);
-            await using var to = File.Open(part, OwnerOnly(FileMode.Create));
+            await using var to = File.Open(partialFile, OwnerOnly(FileMode.Create));
             EncryptedFile.Write(from, to, secret);
         }
-        else if (plainFile != part)
-            await CopyFileAsync(plainFile, part, cancel);
+        else if (plainFile != partialFile)
+            await CopyFileAsync(plainFile, partialFile, cancel);
     }
 
     /// <summary>Even to read, SQLite needs a small file beside the database. While no host runs, a full disk has no room for it.</summary>
@@ -153,18 +153,18 @@ public sealed class Backups
                 "Tệp này không mã hóa: ai có tệp đọc được mọi hồ sơ. Đề nghị ghi Backup:Key vào cấu hình.",
                 "It is not encrypted: anyone who has the file can read every case. Set Backup:Key to encrypt backups."
             );
-        var others = Directory
+        var filesWithEarlierKey = Directory
             .EnumerateFiles(Path.GetDirectoryName(file)!, "*" + Path.GetExtension(file))
             .Count(other => NeedsAnotherKey(other, secret));
         var vi =
             "Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.";
         var en =
             "It is encrypted with Backup:Key. It cannot be restored without the key, so keep a copy of the key on another machine.";
-        return others == 0
+        return filesWithEarlierKey == 0
             ? new(vi, en)
             : new(
-                $"{vi}\n{others} tệp khác trong thư mục này cần khóa trước đây: đề nghị giữ cả khóa đó.",
-                $"{en}\n{Plural.Format(others, "other file")} in this folder {Plural.Word(others, "needs", "need")} an earlier key. Keep that key too."
+                $"{vi}\n{filesWithEarlierKey} tệp khác trong thư mục này cần khóa trước đây: đề nghị giữ cả khóa đó.",
+                $"{en}\n{Plural.Format(filesWithEarlierKey, "other file")} in this folder {Plural.Word(filesWithEarlierKey, "needs", "need")} an earlier key. Keep that key too."
             );
     }
 
@@ -221,12 +221,12 @@ public sealed class Backups
                 await RequireDatabaseKeyAsync(backup, file, cancel);
                 await prepare(backup);
                 if (store is not SqliteStore)
-                    await FillAsync(backup, cancel);
+                    await FillPostgresAsync(backup, cancel);
             }
             if (store is not SqliteStore target)
                 return;
             // otherwise the leftover log of a removed database would be applied to this one
-            Remove(target.File, owned: true);
+            DeleteSqliteFiles(target.File, holdsLock: true);
             DurableFile.Move(copy, target.File);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -239,7 +239,7 @@ public sealed class Backups
         }
         finally
         {
-            Remove(copy);
+            DeleteSqliteFiles(copy);
         }
     }
 
@@ -292,7 +292,7 @@ public sealed class Backups
             "No Procedures database was found. Check Database:Sqlite (--data) or Database:Postgres (--postgres)."
         );
 
-    private async Task SaveAsync(string file, CancellationToken cancel)
+    private async Task SaveFromPostgresAsync(string file, CancellationToken cancel)
     {
         if (!await store.IsCurrentAsync(cancel))
             throw new ConfigurationFaultException(
@@ -310,7 +310,7 @@ public sealed class Backups
         await BackupIndexes.CreateAsync(file, indexes, cancel);
     }
 
-    private async Task FillAsync(SqliteStore backup, CancellationToken cancel)
+    private async Task FillPostgresAsync(SqliteStore backup, CancellationToken cancel)
     {
         await store.MigrateAsync(cancel);
         await CopyAsync(backup, store, cancel);
@@ -347,7 +347,7 @@ public sealed class Backups
                     table.Name,
                     table.Columns,
                     table.Types,
-                    table.Rows(connection, snapshot).Select(CountRow)
+                    table.ReadRows(connection, snapshot).Select(CountRow)
                 )),
             ],
             cancel
@@ -403,12 +403,12 @@ public sealed class Backups
     internal static string[] FilesOf(string file) => [file, file + LogSuffix, file + "-shm", file + "-journal"];
 
     /// <summary>Deletes a SQLite file and its companion files.</summary>
-    /// <param name="owned">we hold its lock, so the lock file stays</param>
-    internal static void Remove(string file, bool owned = false)
+    /// <param name="holdsLock">we hold its lock, so the lock file stays</param>
+    internal static void DeleteSqliteFiles(string file, bool holdsLock = false)
     {
         foreach (var part in FilesOf(file))
             File.Delete(part);
-        if (!owned)
+        if (!holdsLock)
             File.Delete(file + ".lock");
     }
 }

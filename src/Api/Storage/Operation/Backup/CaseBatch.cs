@@ -50,7 +50,7 @@ internal sealed class CaseAsStored(Row row)
         var entry = Entries.WithEvents(stored, payload.IsEmpty ? [] : CaseJson.ReadEvents(payload));
         History.Add(entry);
         IsDestroyed |= payload.IsEmpty;
-        if (entry.Number != History.Count || !EventChain.Fits(Id, entry, payload, stored, EndOfChain))
+        if (entry.Number != History.Count || !EventChain.IsEntryIntact(Id, entry, payload, stored, EndOfChain))
             BrokenAt ??= entry.Number;
         EndOfChain = stored.Bytes(10);
     }
@@ -70,39 +70,39 @@ internal static class CaseBatch
     private static readonly Statement ReadCases = new(
         $"select {CaseAsStored.Columns} from {CaseRows.ForSystem} where id between $1:case and $2:case order by id"
     );
-    private static readonly Statement ReadEntries = InRange(
+    private static readonly Statement ReadEntries = SelectInRange(
         "case_events",
         $"{Entries.Columns}, format, digest, hash",
         "order by case_id, number"
     );
-    private static readonly Statement ReadFrozenPapers = InRange("frozen_papers", FrozenPaperStore.Columns);
-    private static readonly Statement ReadItems = InRange(
+    private static readonly Statement ReadFrozenPapers = SelectInRange("frozen_papers", FrozenPaperStore.Columns);
+    private static readonly Statement ReadItems = SelectInRange(
         "work_items",
         "item, step, class, state, version, claimed_by, returned, opened_at, done_at, done_by, outcome, due, statutory, sheet_group, part"
     );
-    private static readonly Statement ReadAssignees = InRange(
+    private static readonly Statement ReadAssignees = SelectInRange(
         "work_item_assignees",
         "item, person, role, organisation, how, box, returned"
     );
-    private static readonly Statement ReadAccessList = InRange(
+    private static readonly Statement ReadAccessList = SelectInRange(
         "circle",
         "number, person, name, role, organisation, part, step, since, until, why, \"by\""
     );
-    private static readonly Statement ReadDeadlines = InRange(
+    private static readonly Statement ReadDeadlines = SelectInRange(
         "deadlines",
         "deadline, \"of\", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, is_reminder, working_days, extended_by, excused_until"
     );
-    private static readonly Statement ReadPapers = InRange(
+    private static readonly Statement ReadPapers = SelectInRange(
         "papers",
         "issuer, series, book, number, serial, code, step, paper_date, lapsed"
     );
-    private static readonly Statement ReadMeetings = InRange(
+    private static readonly Statement ReadMeetings = SelectInRange(
         "meetings",
         "organisation, body, day, entry, class, sheet"
     );
-    private static readonly Statement ReadMails = InRange("outbox", "key, kind, class, person, name, entry");
-    private static readonly Statement ReadIndexed = InRange("search_texts", IndexRow.Columns);
-    private static readonly Statement ReadOpenings = InRange("openings", "subject_key, period");
+    private static readonly Statement ReadMails = SelectInRange("outbox", "key, kind, class, person, name, entry");
+    private static readonly Statement ReadIndexed = SelectInRange("search_texts", IndexRow.Columns);
+    private static readonly Statement ReadOpenings = SelectInRange("openings", "subject_key, period");
 
     public static async Task<CaseAsStored[]> ReadAsync(
         IDatabase database,
@@ -115,21 +115,21 @@ internal static class CaseBatch
         await database.ReadAsync(
             cancel,
             new Query(ReadCases.With(first, last), row => cases[row.Case(row.LastColumn)] = new(row)),
-            Of(ReadEntries, (@case, row) => @case.AddEntry(row)),
-            Of(ReadFrozenPapers, (@case, row) => @case.AddPaper(row)),
-            Of(ReadItems, (@case, row) => @case.Tables.Put(WorkItemOf(@case, row))),
-            Of(ReadAssignees, (@case, row) => @case.Tables.Put(AssigneeOf(@case.Id, row))),
-            Of(ReadAccessList, (@case, row) => @case.Tables.Put(ReadAccessGrant(@case.Id, row))),
-            Of(ReadDeadlines, (@case, row) => @case.Tables.Put(DeadlineOf(@case, row))),
-            Of(ReadPapers, (@case, row) => @case.Tables.Put(PaperOf(@case.Id, row))),
-            Of(ReadMeetings, (@case, row) => @case.Tables.Put(MeetingOf(@case.Id, row))),
-            Of(ReadMails, (@case, row) => @case.Tables.Mails[row.Text(0)] = EnvelopeOf(row)),
-            Of(ReadIndexed, (@case, row) => @case.Indexed.Add(IndexRow.Read(row))),
-            Of(ReadOpenings, (@case, row) => @case.Openings.Add((row.Bytes(0), row.TextOrNull(1))))
+            QueryInto(ReadEntries, (@case, row) => @case.AddEntry(row)),
+            QueryInto(ReadFrozenPapers, (@case, row) => @case.AddPaper(row)),
+            QueryInto(ReadItems, (@case, row) => @case.Tables.Put(WorkItemOf(@case, row))),
+            QueryInto(ReadAssignees, (@case, row) => @case.Tables.Put(AssigneeOf(@case.Id, row))),
+            QueryInto(ReadAccessList, (@case, row) => @case.Tables.Put(ReadAccessGrant(@case.Id, row))),
+            QueryInto(ReadDeadlines, (@case, row) => @case.Tables.Put(DeadlineOf(@case, row))),
+            QueryInto(ReadPapers, (@case, row) => @case.Tables.Put(PaperOf(@case.Id, row))),
+            QueryInto(ReadMeetings, (@case, row) => @case.Tables.Put(MeetingOf(@case.Id, row))),
+            QueryInto(ReadMails, (@case, row) => @case.Tables.Mails[row.Text(0)] = EnvelopeOf(row)),
+            QueryInto(ReadIndexed, (@case, row) => @case.Indexed.Add(IndexRow.Read(row))),
+            QueryInto(ReadOpenings, (@case, row) => @case.Openings.Add((row.Bytes(0), row.TextOrNull(1))))
         );
         return [.. cases.Values];
 
-        Query Of(Statement statement, Action<CaseAsStored, Row> add) => new(statement.With(first, last), row =>
+        Query QueryInto(Statement statement, Action<CaseAsStored, Row> add) => new(statement.With(first, last), row =>
             {
                 // a host may open a case between two of these queries
                 if (cases.TryGetValue(row.Case(row.LastColumn), out var @case))
@@ -140,7 +140,7 @@ internal static class CaseBatch
     /// <summary>
     /// Builds a query for the rows of a range of cases. It adds the id of the case as the last column.
     /// </summary>
-    public static Statement InRange(string table, string columns, string order = "") =>
+    public static Statement SelectInRange(string table, string columns, string order = "") =>
         new($"select {columns}, case_id from {table} where case_id between $1:case and $2:case {order}");
 
     private static CaseRowSet.Envelope EnvelopeOf(Row row) =>

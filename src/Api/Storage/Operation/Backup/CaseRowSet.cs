@@ -40,8 +40,8 @@ internal sealed class CaseRowSet
             Put(row);
         foreach (var row in rows.Assignees)
             Put(row);
-        foreach (var left in rows.FormerAssignees)
-            assignees.Remove(left);
+        foreach (var formerAssignee in rows.FormerAssignees)
+            assignees.Remove(formerAssignee);
         foreach (var row in rows.AccessGrants)
             Put(row);
         if (rows.CreatesAccessList)
@@ -99,7 +99,7 @@ internal sealed class CaseRowSet
             if (replayed.meetings.TryGetValue(key, out var expected) && stored.Sheet != expected.Sheet)
                 replayed.meetings[key] = expected with
                 {
-                    Sheet = CoveredDuties.Unlisted(JsonElement.Parse(expected.Sheet)).GetRawText(),
+                    Sheet = CoveredDuties.WithoutCoveredList(JsonElement.Parse(expected.Sheet)).GetRawText(),
                 };
         Compare(meetings, replayed.meetings, "meeting", id, tally);
     }

@@ -5,7 +5,7 @@ namespace Procedures.Api.Storage.Operation.Backup;
 public sealed class CommandProgress
 {
     /// <summary>Counts are rounded down to a multiple of this, so that they reveal nothing about restricted cases.</summary>
-    private const int Unit = 1_000;
+    private const int RoundingStep = 1_000;
 
     private long done;
 
@@ -13,7 +13,7 @@ public sealed class CommandProgress
     public Text? Stage { get; private set; }
 
     /// <summary>The rows or cases of this stage so far.</summary>
-    public long Done => Interlocked.Read(ref done) / Unit * Unit;
+    public long Done => Interlocked.Read(ref done) / RoundingStep * RoundingStep;
 
     public void Begin(string vi, string en)
     {

@@ -31,15 +31,15 @@ internal sealed class IndexVerification(IDatabase database)
     /// <summary>
     /// The keys that were in the indexer's queue when the verification began. Null if indexing has not started.
     /// </summary>
-    private HashSet<IndexKey>? waiting;
+    private HashSet<IndexKey>? queuedAtStart;
 
     public async Task BeginAsync(CancellationToken cancel) =>
-        waiting = (await SearchQueue.AllAsync(database, cancel))?.Values.ToHashSet();
+        queuedAtStart = (await SearchQueue.AllAsync(database, cancel))?.Values.ToHashSet();
 
     public async Task<bool> AgreesAsync(CaseAsStored stored, CaseState state, DefinitionCatalogue definitions)
     {
         var key = new IndexKey(stored.Id, Person: null);
-        if (waiting?.Contains(key) != false || stored.AlteredPapers.Count > 0)
+        if (queuedAtStart?.Contains(key) != false || stored.AlteredPapers.Count > 0)
             return true;
         var passages = new CaseTexts(state, stored.History, definitions).Read(stored.IntactPapers);
         IndexedText[] expected = [.. IndexedText.ListForCase(state, passages)];
@@ -50,7 +50,7 @@ internal sealed class IndexVerification(IDatabase database)
     public async Task<List<string>> OtherFaultsAsync(CancellationToken cancel)
     {
         var faults = new List<string>();
-        if (waiting is null)
+        if (queuedAtStart is null)
             return faults;
         var people = await ReadPeopleAsync(after: int.MinValue, BlockSize, cancel);
         for (; people.Count > 0; people = await ReadPeopleAsync(people[^1].Id.Value, BlockSize, cancel))
@@ -91,7 +91,7 @@ internal sealed class IndexVerification(IDatabase database)
             let key = new IndexKey(Case: null, person.Id)
             select (
                 person.Id,
-                waiting!.Contains(key) || IndexedText.AreStored(person.Texts, rowsOf[key], database.Cipher)
+                queuedAtStart!.Contains(key) || IndexedText.AreStored(person.Texts, rowsOf[key], database.Cipher)
             ),
         ];
     }

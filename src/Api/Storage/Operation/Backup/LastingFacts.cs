@@ -31,7 +31,7 @@ internal sealed class LastingFacts
     /// answers so far.
     /// </summary>
     public IEnumerable<KeyValuePair<string, string>> Questions =>
-        Settings.Where(setting => setting.Key == ClosedSignIn.Setting || UnconfirmedBooks.Owns(setting.Key));
+        Settings.Where(setting => setting.Key == ClosedSignIn.Setting || UnconfirmedBooks.IsBookSetting(setting.Key));
 
     /// <summary>The last time at which a host is known to have run.</summary>
     public DateTimeOffset LastRun =>
@@ -60,8 +60,8 @@ internal sealed class LastingFacts
             BegunAt = (long?)firstAct.Rows.FirstOrDefault()?["at"],
         };
 
-        Task<StoredTable> TableAsync(string name, string filter = "true", params string[] only) =>
-            StoredTable.ReadAsync(store, schema, name, filter, only);
+        Task<StoredTable> TableAsync(string name, string filter = "true", params string[] onlyColumns) =>
+            StoredTable.ReadAsync(store, schema, name, filter, onlyColumns);
     }
 
     public bool IsSameInstallationAs(LastingFacts backup) =>

@@ -25,24 +25,24 @@ internal sealed class NumberCarryover(LastingFacts restored, IReadOnlyList<Lasti
     );
 
     /// <summary>The numbers of papers that only later databases have.</summary>
-    public IReadOnlyList<StoredRow> LostPapers { get; } = Missing(restored, later);
+    public IReadOnlyList<StoredRow> LostPapers { get; } = FindLostPapers(restored, later);
 
     public IEnumerable<Call> Calls()
     {
         foreach (var counter in later.SelectMany(facts => facts.CaseNumbers.Rows))
             yield return RaiseCounter.With(counter["prefix"], counter["year"], counter["last"]);
-        if (!restored.PaperBooks.Has("last"))
+        if (!restored.PaperBooks.HasColumn("last"))
             yield break;
         foreach (var book in later.SelectMany(facts => facts.PaperBooks.Rows))
             yield return RaiseBook.With(book["issuer"], book["series"], book["book"], book["last"]);
         foreach (var paper in LostPapers)
-            yield return restored.Papers.Has("held_until")
-                ? restored.Papers.Adding(Reserved(paper))
+            yield return restored.Papers.HasColumn("held_until")
+                ? restored.Papers.BuildInsertCall(ToReservedLine(paper))
                 : RaiseBook.With(paper["issuer"], paper["series"], paper["book"], paper["serial"]);
     }
 
     // The reserved line has neither the date nor the subject of the paper, because the paper may be restricted.
-    private StoredRow Reserved(StoredRow paper) =>
+    private StoredRow ToReservedLine(StoredRow paper) =>
         paper
             .Add("state", PaperState.Held.ToId())
             .Add("code", "")
@@ -53,7 +53,7 @@ internal sealed class NumberCarryover(LastingFacts restored, IReadOnlyList<Lasti
             .Add("remark", UnconfirmedBooks.Remark)
             .Add("search", TextFolding.Fold($"{paper["number"]} {UnconfirmedBooks.Remark}"));
 
-    private static List<StoredRow> Missing(LastingFacts restored, IReadOnlyList<LastingFacts> later)
+    private static List<StoredRow> FindLostPapers(LastingFacts restored, IReadOnlyList<LastingFacts> later)
     {
         var known = restored.Papers.Rows.Select(KeyOf).ToHashSet();
         return [.. later.SelectMany(facts => facts.Papers.Rows).Where(paper => known.Add(KeyOf(paper)))];

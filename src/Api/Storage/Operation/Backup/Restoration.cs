@@ -63,7 +63,7 @@ public sealed class Restoration(
     /// The last case number that was used is unknown. So the counters skip more numbers than the lost work is likely to
     /// have used: a campaign over every member, and a thousand more cases.
     /// </summary>
-    public async Task<Call[]> SkippingCaseNumbersAsync(IEnumerable<string> prefixes)
+    public async Task<Call[]> BuildSkipCaseNumberCallsAsync(IEnumerable<string> prefixes)
     {
         const int Margin = 1000;
         var persons = (int)await database.SingleAsync(CountPersons.With(), row => row.Long(0));
@@ -84,15 +84,15 @@ public sealed class Restoration(
         var isComplete = hasLatest || isMove || restored.Settings.ContainsKey(TestCopy.Setting);
         var numbers = new NumberCarryover(restored, later, clock.Today);
         var questions = (later.LastOrDefault() ?? restored).Questions;
-        Call[] asking = isComplete
-            ? [.. questions.Select(question => SettingStore.Setting(question.Key, question.Value))]
-            : [ClosedSignIn.Closing(clock.Today), UnconfirmedBooks.Asking(clock.Today)];
+        Call[] questionCalls = isComplete
+            ? [.. questions.Select(question => SettingStore.BuildSetCall(question.Key, question.Value))]
+            : [ClosedSignIn.BuildCloseCall(clock.Today), UnconfirmedBooks.BuildAskCall(clock.Today)];
         await target.WriteAsync([
             .. new AccessCarryover(restored, later, isComplete, [key.Value, key.Old]).Calls(),
             .. numbers.Calls(),
             DropSetting.With(TestCopy.Setting),
             .. restored.Questions.Select(question => DropSetting.With(question.Key)),
-            .. isComplete || canAsk ? asking : [],
+            .. isComplete || canAsk ? questionCalls : [],
         ]);
         return new(isComplete, source, numbers.LostPapers.Count);
     }

@@ -37,8 +37,8 @@ internal abstract record SetAsideDatabase(string Name, bool IsUsed)
     public static async Task<SetAsideDatabase[]> FindAsync(IStore store, string? sqliteFile)
     {
         var file = (store as SqliteStore)?.File ?? sqliteFile;
-        SetAsideDatabase[] inFolders = string.IsNullOrEmpty(file) ? [] : [.. InFolders(Path.GetFullPath(file))];
-        var inSchemas = store is SqliteStore ? [] : await InSchemasAsync(store);
+        SetAsideDatabase[] inFolders = string.IsNullOrEmpty(file) ? [] : [.. FindInFolders(Path.GetFullPath(file))];
+        var inSchemas = store is SqliteStore ? [] : await FindInSchemasAsync(store);
         return [.. inFolders.Concat(inSchemas).OrderBy(found => found.Name, StringComparer.Ordinal)];
     }
 
@@ -60,7 +60,7 @@ internal abstract record SetAsideDatabase(string Name, bool IsUsed)
 
     protected abstract Task<LastingFacts> ReadAsync();
 
-    private static IEnumerable<SetAsideDatabase> InFolders(string file)
+    private static IEnumerable<SetAsideDatabase> FindInFolders(string file)
     {
         var parent = new DirectoryInfo(Path.GetDirectoryName(file)!);
         return from folder in parent.Exists ? parent.GetDirectories($"{Prefix}*") : []
@@ -69,7 +69,7 @@ internal abstract record SetAsideDatabase(string Name, bool IsUsed)
             select new InFolder(folder.Name, moved, Path.Combine(folder.FullName, "used-by-a-restore"));
     }
 
-    private static async Task<List<SetAsideDatabase>> InSchemasAsync(IStore store)
+    private static async Task<List<SetAsideDatabase>> FindInSchemasAsync(IStore store)
     {
         try
         {

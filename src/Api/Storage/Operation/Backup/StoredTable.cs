@@ -26,17 +26,17 @@ internal sealed class StoredTable
     public List<ImmutableDictionary<string, object?>> Rows { get; } = [];
 
     /// <param name="schema">the PostgreSQL schema; null for the current one</param>
-    /// <param name="only">the columns to read; without any, all are read</param>
+    /// <param name="onlyColumns">the columns to read; without any, all are read</param>
     public static async Task<StoredTable> ReadAsync(
         IStore store,
         string? schema,
         string name,
         string filter = "true",
-        params string[] only
+        params string[] onlyColumns
     )
     {
         var table = new StoredTable(name, await TypesAsync(store, schema, name));
-        string[] columns = [.. table.types.Keys.Where(column => only is [] || only.Contains(column))];
+        string[] columns = [.. table.types.Keys.Where(column => onlyColumns is [] || onlyColumns.Contains(column))];
         if (columns is [])
             return table;
         var source = schema is null ? name : $"{schema}.{name}";
@@ -54,10 +54,10 @@ internal sealed class StoredTable
                 );
     }
 
-    public bool Has(string column) => types.ContainsKey(column);
+    public bool HasColumn(string column) => types.ContainsKey(column);
 
     /// <summary>Inserts the values for which the table has a column.</summary>
-    public Call Adding(IReadOnlyDictionary<string, object?> row)
+    public Call BuildInsertCall(IReadOnlyDictionary<string, object?> row)
     {
         string[] columns = [.. types.Keys.Where(row.ContainsKey)];
         var parameters = string.Join(", ", columns.Select((_, index) => $"${index + 1}"));
@@ -69,8 +69,8 @@ internal sealed class StoredTable
     }
 
     /// <summary>Leaves only these rows in the table, if the database has it.</summary>
-    public IEnumerable<Call> Replacing(IEnumerable<IReadOnlyDictionary<string, object?>> rows) =>
-        types.Count == 0 ? [] : [new Statement($"delete from {name}").With(), .. rows.Select(Adding)];
+    public IEnumerable<Call> BuildReplaceCalls(IEnumerable<IReadOnlyDictionary<string, object?>> rows) =>
+        types.Count == 0 ? [] : [new Statement($"delete from {name}").With(), .. rows.Select(BuildInsertCall)];
 
     private static async Task<Dictionary<string, Column>> TypesAsync(IStore store, string? schema, string name)
     {

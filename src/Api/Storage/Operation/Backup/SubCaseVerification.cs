@@ -9,18 +9,18 @@ namespace Procedures.Api.Storage.Operation.Backup;
 /// <summary>Compares what campaigns count with what the cases say: each row with its case, each sum with its rows.</summary>
 internal static class SubCaseVerification
 {
-    private static readonly Statement ReadRows = CaseBatch.InRange(
+    private static readonly Statement ReadRows = CaseBatch.SelectInRange(
         "sub_cases",
-        $"grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days}, parent"
+        $"grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.MilestoneColumns}, parent"
     );
 
-    private static readonly Statement ReadPlace = new(
+    private static readonly Statement ReadRowExists = new(
         "select 1 from sub_cases where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
     /// <summary>Describes each row that is missing or differs from its case.</summary>
     /// <param name="cases">consecutive cases, in the order of their ids</param>
-    public static async Task<List<(CaseId Case, string Fault)>> RowsAsync(
+    public static async Task<List<(CaseId Case, string Fault)>> FindRowFaultsAsync(
         IDatabase database,
         List<CaseState> cases,
         CancellationToken cancel
@@ -63,7 +63,7 @@ internal static class SubCaseVerification
             Shown = row.DecryptedTextOrNull(10),
             Milestones = SubCaseStatements.DaysOf(row, 11),
         };
-        return SubCaseStatements.PutOf(stored).Values.SequenceEqual(SubCaseStatements.PutOf(expected).Values);
+        return SubCaseStatements.BuildPutCall(stored).Values.SequenceEqual(SubCaseStatements.BuildPutCall(expected).Values);
     }
 
     /// <summary>Whoever is taken out of the scope and added again gets a new case, which takes the row of the closed one.</summary>
@@ -76,11 +76,11 @@ internal static class SubCaseVerification
     {
         if (!@case.IsClosed)
             return false;
-        return await database.AnyAsync(ReadPlace.With(parent.Case, parent.Step, parent.Row), cancel);
+        return await database.AnyAsync(ReadRowExists.With(parent.Case, parent.Step, parent.Row), cancel);
     }
 
     /// <summary>Lists the sums that do not match their rows.</summary>
-    public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel) =>
+    public static async Task<List<string>> FindSumFaultsAsync(IDatabase database, CancellationToken cancel) =>
         await database.ListAsync(
             SubCaseStatements.ReadMismatches.With(),
             row =>

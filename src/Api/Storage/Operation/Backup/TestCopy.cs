@@ -31,7 +31,7 @@ internal static class TestCopy
         $"{CaseOfCause} in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // an uploaded file that no step has linked yet may belong to a restricted case
-    private static readonly string Files =
+    private static readonly string FilesToDelete =
         $"(select id from files where case_id in {RestrictedCases} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null) and id not in (select id from regulations)))";
 
     private static readonly string[] CredentialResets =
@@ -76,23 +76,23 @@ internal static class TestCopy
             await new DatabaseEncryption(copy, key).DecryptAsync(cancel);
             await copy.WriteAsync([.. HistoryRedactions.Select(sql => new Statement(sql).With())], cancel);
             // the indexes may lag behind a case that has become restricted
-            await copy.WriteAsync([.. SearchQueue.Clearing(copy), .. ReportIndexer.Clearing], cancel);
+            await copy.WriteAsync([.. SearchQueue.BuildClearCalls(copy), .. ReportIndexer.ClearCalls], cancel);
             await using (File.Open(file, Backups.OwnerOnly(FileMode.Create))) { }
             await copy.SaveAsync(file, cancel);
         }
         finally
         {
-            Backups.Remove(workFile);
+            Backups.DeleteSqliteFiles(workFile);
         }
     }
 
     private static IEnumerable<string> Deletions(SqliteStore copy)
     {
-        yield return $"delete from file_parts where file_id in {Files}";
-        yield return $"delete from files where id in {Files}";
+        yield return $"delete from file_parts where file_id in {FilesToDelete}";
+        yield return $"delete from files where id in {FilesToDelete}";
         // a sanction that was entered by hand or imported is as confidential as one that a case has written
         yield return $"delete from records where kind = '{RecordKinds.Sanction}' or {IsOfRestrictedCase}";
-        yield return $"delete from settings where name like '{RestrictedFaultStore.Key}%'";
+        yield return $"delete from settings where name like '{RestrictedFaultStore.SettingPrefix}%'";
         yield return $"""
             delete from case_numbers where exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
             and not exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.Unrestricted} and c.number like case_numbers.prefix || '%')

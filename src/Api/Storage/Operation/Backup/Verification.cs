@@ -61,10 +61,10 @@ public sealed class Verification(
     private static readonly Statement IsRestricted = new(
         $"select 1 from {CaseRows.ForSystem} where id = $1:case and {ByClass.NeedToKnow}"
     );
-    private static readonly Statement CountRecordsOf = new(
+    private static readonly Statement CountPersonRecords = new(
         "select count(*) from records where person in ($1:int, $3:int) and cause = $2:text"
     );
-    private static readonly Statement CountRecordsAt = new(
+    private static readonly Statement CountOrganisationRecords = new(
         "select count(*) from records where organisation = $1:int and cause = $2:text"
     );
 
@@ -73,12 +73,12 @@ public sealed class Verification(
         "select count(*) from member_rows where cause = $1:text and cause <> 'import'"
     );
 
-    private readonly IndexVerification index = new(database);
+    private readonly IndexVerification searchIndex = new(database);
 
     public async Task<VerifyReport> RunAsync(TextWriter? log = null, CancellationToken cancel = default)
     {
         await referenceData.RefreshAsync(cancel);
-        await index.BeginAsync(cancel);
+        await searchIndex.BeginAsync(cancel);
         // one thread checks the sums and seals, while the others check the cases
         var tallies = await Task.WhenAll(CheckCasesAsync(cancel), Task.Run(() => CheckTotalsAsync(cancel), cancel));
         var findings = new VerifyTally();
@@ -86,7 +86,7 @@ public sealed class Verification(
             findings.Add(tally, mark: null);
         var report = findings.Report();
         if (log is not null)
-            await WriteAsync(report, log);
+            await WriteReportAsync(report, log);
         return report;
     }
 
@@ -121,25 +121,25 @@ public sealed class Verification(
     private async Task<VerifyTally> CheckTotalsAsync(CancellationToken cancel)
     {
         var findings = new VerifyTally();
-        foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel))
+        foreach (var fault in await SubCaseVerification.FindSumFaultsAsync(database, cancel))
             findings.Add(fault);
-        foreach (var fault in await index.OtherFaultsAsync(cancel))
+        foreach (var fault in await searchIndex.OtherFaultsAsync(cancel))
             findings.Add(fault);
         if (await AuditLog.Chain.FindBreakAsync(database, cancel) is { } entry)
             findings.Add($"the audit log breaks at entry {entry}");
         // a row number in the message would reveal how often restricted cases were read
         if (await AccessLog.Chain.FindBreakAsync(database, cancel) is not null)
             findings.Add("the access log was changed");
-        var sealedEntries = await anchors.CheckAsync(cancel);
-        findings.Anchors = sealedEntries.Anchors;
-        foreach (var broken in sealedEntries.Broken)
+        var anchorReport = await anchors.CheckAsync(cancel);
+        findings.Anchors = anchorReport.Anchors;
+        foreach (var broken in anchorReport.Broken)
             findings.Add(
                 $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry or paper up to that date was changed, added or removed"
             );
         return findings;
     }
 
-    private static async Task WriteAsync(VerifyReport report, TextWriter log)
+    private static async Task WriteReportAsync(VerifyReport report, TextWriter log)
     {
         await log.WriteLineAsync(
             $"{Plural.Format(report.Cases, "case")}, {Plural.Format(report.Entries, "entry", "entries")}, "
@@ -201,7 +201,7 @@ public sealed class Verification(
             if (await ReplayAsync(stored, findings, cancel) is { } subCase and not { Parent: null, AdoptedBy: null })
                 subCases.Add(subCase);
         }
-        foreach (var (id, fault) in await SubCaseVerification.RowsAsync(database, subCases, cancel))
+        foreach (var (id, fault) in await SubCaseVerification.FindRowFaultsAsync(database, subCases, cancel))
             found[id].Found.Add(id, fault);
         return [.. found.Values];
     }
@@ -240,20 +240,20 @@ public sealed class Verification(
             if (entry.Events.Any(@event => @event is RegisterChanged))
                 await VerifyRegisterAsync(id, entry, findings, cancel);
         }
-        if (!HasState(stored, state!))
+        if (!StateMatches(stored, state!))
             findings.Add(id, "the state does not match the entries");
-        if (!HasOpening(stored, state!))
+        if (!OpeningMatches(stored, state!))
             findings.Add(id, "its subject or period does not match its first entry");
         if (state!.Version != stored.Version || state.Status.ToId() != stored.Status)
             findings.Add(id, "the version or status does not match the state");
         stored.Tables.Compare(replayed, id, findings);
-        if (!findings.HasFaults && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
+        if (!findings.HasFaults && !await searchIndex.AgreesAsync(stored, state, referenceData.Current.Definitions))
             findings.Add(id, $"the search index does not match the case; {IndexVerification.Advice}");
         return state;
     }
 
     /// <summary>A closed case keeps only a digest of its state, and a case with a single entry may keep nothing.</summary>
-    private static bool HasState(CaseAsStored stored, CaseState state)
+    private static bool StateMatches(CaseAsStored stored, CaseState state)
     {
         if (stored.State is { } packed)
             return Packed.Open(packed).SequenceEqual(CaseJson.WriteUtf8(state));
@@ -262,7 +262,7 @@ public sealed class Verification(
             : stored.Version == 1;
     }
 
-    private bool HasOpening(CaseAsStored stored, CaseState state)
+    private bool OpeningMatches(CaseAsStored stored, CaseState state)
     {
         if (state is not { Occasion: { } occasion, Outcome: not CaseEnds.Discarded })
             return stored.Openings.Count == 0;
@@ -274,18 +274,18 @@ public sealed class Verification(
 
     private async Task VerifyRegisterAsync(CaseId id, CaseEntry entry, VerifyTally findings, CancellationToken cancel)
     {
-        var all = entry.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
-        await VerifyRecordsAsync(id, entry, [.. all.OfType<RecordEffect>()], findings, cancel);
-        var effects = all.OfType<MemberEffect>().Count();
-        if (effects == 0)
+        var allEffects = entry.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
+        await VerifyRecordsAsync(id, entry, [.. allEffects.OfType<RecordEffect>()], findings, cancel);
+        var memberEffectCount = allEffects.OfType<MemberEffect>().Count();
+        if (memberEffectCount == 0)
             return;
         var cause = Concealed.Cause(MemberRow.CauseOf(id, entry.Number));
-        var found = await database.SingleAsync(CountMemberRows.With(cause), row => row.Int(0), cancel);
-        findings.MemberRows += found;
-        if (found < effects)
+        var rowCount = await database.SingleAsync(CountMemberRows.With(cause), row => row.Int(0), cancel);
+        findings.MemberRows += rowCount;
+        if (rowCount < memberEffectCount)
             findings.Add(
                 id,
-                $"entry {entry.Number} made {Plural.Format(effects, "register change")}, but the register has {found}"
+                $"entry {entry.Number} made {Plural.Format(memberEffectCount, "register change")}, but the register has {rowCount}"
             );
     }
 
@@ -304,9 +304,9 @@ public sealed class Verification(
         )
         {
             var cause = MemberRow.CauseOf(id, entry.Number);
-            var query = ofSubject.Key.Organisation is { } at
-                ? CountRecordsAt.With(at, cause)
-                : CountRecordsOf.With(ofSubject.Key.Person, cause, Concealed.Alias(ofSubject.Key.Person));
+            var query = ofSubject.Key.Organisation is { } organisation
+                ? CountOrganisationRecords.With(organisation, cause)
+                : CountPersonRecords.With(ofSubject.Key.Person, cause, Concealed.Alias(ofSubject.Key.Person));
             var found = await database.SingleAsync(query, row => row.Int(0), cancel);
             if (found != ofSubject.Count())
                 findings.Add(

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Operation.Backup;
 /// </summary>
 internal static class WorkFolders
 {
-    private const string Memory = "/dev/shm";
+    private const string SharedMemoryFolder = "/dev/shm";
 
     /// <summary>A copy must leave this much free space, because a running host may need it.</summary>
     private const long SpareBytes = 16 * 1024 * 1024;
@@ -19,7 +19,7 @@ internal static class WorkFolders
     /// <summary>Runs the work with the name of a temporary file. If that file's disk runs full, it runs again in the next place.</summary>
     public static async Task WithFileAsync(IStore store, Func<string, Task> work)
     {
-        var (folders, size) = store is SqliteStore sqlite ? PlacesFor(sqlite.File) : ([Path.GetTempPath(), Memory], 0);
+        var (folders, size) = store is SqliteStore sqlite ? PlacesFor(sqlite.File) : ([Path.GetTempPath(), SharedMemoryFolder], 0);
         foreach (var folder in folders.Where(folder => HasRoom(folder, size)))
         {
             var file = Path.Combine(folder, $"procedures-copy-{Path.GetRandomFileName()}");
@@ -34,7 +34,7 @@ internal static class WorkFolders
             }
             finally
             {
-                Backups.Remove(file);
+                Backups.DeleteSqliteFiles(file);
             }
         }
         var tried = string.Join(", ", folders);
@@ -49,7 +49,7 @@ internal static class WorkFolders
     {
         var databaseFolder = Path.GetDirectoryName(Path.GetFullPath(database))!;
         var size = Backups.FilesOf(database).Where(File.Exists).Sum(file => new FileInfo(file).Length);
-        return ([databaseFolder, Path.GetTempPath(), Memory], size);
+        return ([databaseFolder, Path.GetTempPath(), SharedMemoryFolder], size);
     }
 
     private static bool HasRoom(string folder, long size) =>

@@ -20,7 +20,7 @@ public sealed class DatabaseEncryption
         $"delete from settings where name in ('{KeysSetting}', '{PersonalSetting}')"
     );
 
-    private static readonly Call MarkPersonal = SettingStore.Setting(PersonalSetting, "encrypted");
+    private static readonly Call MarkPersonal = SettingStore.BuildSetCall(PersonalSetting, "encrypted");
 
     private readonly IStore store;
     private readonly SettingStore settings;
@@ -40,7 +40,7 @@ public sealed class DatabaseEncryption
     public void ThrowIfPending()
     {
         if (IsPending)
-            throw DatabaseKey.NotIntroduced();
+            throw DatabaseKey.NotEncryptedYet();
     }
 
     /// <summary>Encrypts everything with a new data key under Database:Key, in one transaction. It can be run again after an interruption.</summary>
@@ -53,7 +53,7 @@ public sealed class DatabaseEncryption
             store.Cipher.Keys = DataKeys.Unwrap(stored, key.Old) ?? Unwrap(stored);
         await EncryptPersonalColumnsAsync();
         var keys = store.Cipher.Keys.WithNewKey();
-        await RewriteAsync(stored, keys, SettingStore.Setting(KeysSetting, keys.Wrap(newKey)), MarkPersonal);
+        await RewriteAsync(stored, keys, SettingStore.BuildSetCall(KeysSetting, keys.Wrap(newKey)), MarkPersonal);
         await OldValues.EraseAsync(store);
     }
 
@@ -108,9 +108,9 @@ public sealed class DatabaseEncryption
         DataKeys.Unwrap(stored, key.Value) ?? throw (key.IsSet ? DatabaseKey.Wrong() : DatabaseKey.Missing());
 
     /// <param name="storedBefore">the wrapped keys from which <paramref name="keys"/> were made</param>
-    private async Task RewriteAsync(string? storedBefore, DataKeys keys, params Call[] storingKeys)
+    private async Task RewriteAsync(string? storedBefore, DataKeys keys, params Call[] keySettingCalls)
     {
-        var next = new DataCipher { Keys = keys };
+        var newCipher = new DataCipher { Keys = keys };
         store.Cipher.Keys = await store.RunAsync(
             async transaction =>
             {
@@ -121,11 +121,11 @@ public sealed class DatabaseEncryption
                         "Another command has just changed the key."
                     );
                 foreach (var column in EncryptedColumn.All)
-                    await column.RewriteAsync(transaction, store.Cipher, next);
+                    await column.RewriteAsync(transaction, store.Cipher, newCipher);
                 await transaction.CommitAsync([
-                    .. SearchQueue.Clearing(store),
-                    .. ReportIndexer.Clearing,
-                    .. storingKeys,
+                    .. SearchQueue.BuildClearCalls(store),
+                    .. ReportIndexer.ClearCalls,
+                    .. keySettingCalls,
                 ]);
                 return keys;
             },

@@ -5,16 +5,16 @@ namespace Procedures.Api.Storage.Operation.Encryption;
 /// <summary>The key that opens an encrypted database. It is kept in the settings, never in a database or backup.</summary>
 public sealed class DatabaseKey
 {
-    private const int LeastLength = 24;
+    private const int MinLength = 24;
 
     public DatabaseKey(IConfiguration configuration)
     {
         Value = configuration["Database:Key"] is { Length: > 0 } key ? key : null;
         Old = configuration["Database:OldKey"];
-        if (Value is { Length: < LeastLength })
+        if (Value is { Length: < MinLength })
             throw new ConfigurationFaultException(
-                $"Database:Key: khóa cần ít nhất {LeastLength} ký tự; một khóa tốt: openssl rand -base64 32.",
-                $"Database:Key: the key must be at least {LeastLength} characters long. To generate one, run: openssl rand -base64 32."
+                $"Database:Key: khóa cần ít nhất {MinLength} ký tự; một khóa tốt: openssl rand -base64 32.",
+                $"Database:Key: the key must be at least {MinLength} characters long. To generate one, run: openssl rand -base64 32."
             );
     }
 
@@ -40,7 +40,7 @@ public sealed class DatabaseKey
                 + "To change keys, set Database:OldKey to the old one and run change-database-key."
         );
 
-    internal static ConfigurationFaultException NotIntroduced() =>
+    internal static ConfigurationFaultException NotEncryptedYet() =>
         new(
             "Đã có Database:Key nhưng cơ sở dữ liệu chưa mã hóa. Đề nghị dừng mọi máy chủ rồi chạy change-database-key.",
             "Database:Key is set, but the database is not encrypted yet. Stop every host and run change-database-key."

@@ -16,7 +16,7 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
     private const int RowsAtOnce = 200;
 
     /// <summary>Keys, and what people have written into cases.</summary>
-    public static readonly EncryptedColumn[] OfContent =
+    public static readonly EncryptedColumn[] ContentColumns =
     [
         new("settings", "value", Str, [("name", Str)])
         {
@@ -41,7 +41,7 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
         new("idempotency", "body", Bytes, [("request", Bytes)]),
     ];
 
-    public static IEnumerable<EncryptedColumn> All => OfContent.Concat(PersonalColumns.All);
+    public static IEnumerable<EncryptedColumn> All => ContentColumns.Concat(PersonalColumns.All);
 
     /// <summary>How a stored value changes from one cipher to another.</summary>
     public Func<StoredValue, DataCipher, DataCipher, object> Rewrite { get; init; } = Reencrypt;

@@ -39,15 +39,15 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
     public Task RecordAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
 
     /// <summary>Returns the time since the event last happened. Null if it has never happened.</summary>
-    public async Task<TimeSpan?> SinceAsync(string @event) =>
+    public async Task<TimeSpan?> TimeSinceAsync(string @event) =>
         long.TryParse(await settings.GetAsync(@event), CultureInfo.InvariantCulture, out var milliseconds)
             ? time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
             : null;
 
     /// <summary>Counts the waiting emails or short messages that were queued before a time.</summary>
     /// <param name="orRefused">also counts later ones whose last try has failed</param>
-    public Task<long> CountStuckAsync(bool messages, Instant queuedBefore, bool orRefused) =>
-        database.SingleAsync(CountStuck.With(messages, queuedBefore, orRefused), row => row.Long(0));
+    public Task<long> CountStuckAsync(bool shortMessages, Instant queuedBefore, bool orRefused) =>
+        database.SingleAsync(CountStuck.With(shortMessages, queuedBefore, orRefused), row => row.Long(0));
 
     /// <summary>The checks that failed in the last run.</summary>
     public async Task<string[]> BadChecksAsync() =>
@@ -55,5 +55,5 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
 
     /// <summary>Stores the bad checks and the emails about them in one commit.</summary>
     public Task SaveAsync(IEnumerable<string> badChecks, IEnumerable<Call> mails) =>
-        database.WriteAsync([ReportedChecks.Saving(badChecks), .. mails]);
+        database.WriteAsync([ReportedChecks.BuildSaveCall(badChecks), .. mails]);
 }

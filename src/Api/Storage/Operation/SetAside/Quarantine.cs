@@ -26,13 +26,13 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
     private const int MaxItemsInAttempt = 500;
     private const string RoundPrefix = "round ";
 
-    private readonly SemaphoreSlim starting = new(1);
+    private readonly SemaphoreSlim crashCountLock = new(1);
 
     /// <summary>Items that a crash has interrupted run one at a time, so that the next crash counts against only one of them.</summary>
-    private readonly SemaphoreSlim oneSuspect = new(1);
+    private readonly SemaphoreSlim suspectLock = new(1);
 
     /// <summary>The attempts whose rows could not be deleted during an outage.</summary>
-    private readonly ConcurrentQueue<Attempt> ended = new();
+    private readonly ConcurrentQueue<Attempt> attemptsToDelete = new();
     private volatile bool hasCountedCrashes;
 
     /// <returns>false if the item has failed or is set aside</returns>
@@ -44,24 +44,24 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
     {
         if (items.ToArray() is not [_, ..] all)
             return [];
-        var known = await SetbacksOfAsync(batches.Kind, cancel);
-        var hasSetbacks = all.ToLookup(item => known.ContainsKey(batches.KeyOf(item)));
-        var undone = new ConcurrentQueue<T>();
+        var setbacksByKey = await SetbacksOfAsync(batches.Kind, cancel);
+        var hasSetbacks = all.ToLookup(item => setbacksByKey.ContainsKey(batches.KeyOf(item)));
+        var failedItems = new ConcurrentQueue<T>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = batches.Parallelism, CancellationToken = cancel };
-        foreach (var some in hasSetbacks[false].Chunk(Math.Max(MaxItemsInAttempt, batches.Size * batches.Parallelism)))
-            await RecordedAsync(new(batches.Kind.Id, [.. some.Select(batches.KeyOf)]), () =>
-                Parallel.ForEachAsync(some.Chunk(batches.Size), options, (batch, _) =>
-                    RunOrSplitAsync(batches, batch, undone)
+        foreach (var attemptItems in hasSetbacks[false].Chunk(Math.Max(MaxItemsInAttempt, batches.Size * batches.Parallelism)))
+            await RunAsAttemptAsync(new(batches.Kind.Id, [.. attemptItems.Select(batches.KeyOf)]), () =>
+                Parallel.ForEachAsync(attemptItems.Chunk(batches.Size), options, (batch, _) =>
+                    RunOrSplitAsync(batches, batch, failedItems)
                 )
             );
         foreach (var item in hasSetbacks[true])
-            if (!await RetryAsync(batches, item, known[batches.KeyOf(item)], cancel))
-                undone.Enqueue(item);
-        return [.. undone];
+            if (!await RetryAsync(batches, item, setbacksByKey[batches.KeyOf(item)], cancel))
+                failedItems.Enqueue(item);
+        return [.. failedItems];
     }
 
     /// <summary>The keys of the items to try again now, for work that takes a failed item off its own queue.</summary>
-    public async Task<IReadOnlyList<string>> DueAsync(WorkKind kind, CancellationToken cancel) =>
+    public async Task<IReadOnlyList<string>> KeysDueForRetryAsync(WorkKind kind, CancellationToken cancel) =>
         [
             .. from row in await SetbacksOfAsync(kind, cancel)
             where !row.Key.StartsWith(RoundPrefix, StringComparison.Ordinal) && row.Value.MayBeTried(time.GetUtcNow())
@@ -83,7 +83,7 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         {
             await round();
         }
-        catch (Exception fault) when (IsOwnFault(fault))
+        catch (Exception fault) when (CountsAgainstItem(fault))
         {
             await CountFailureAsync(kind, key, before ?? Setbacks.None);
             throw;
@@ -94,15 +94,15 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
 
     public void Dispose()
     {
-        starting.Dispose();
-        oneSuspect.Dispose();
+        crashCountLock.Dispose();
+        suspectLock.Dispose();
     }
 
     private async Task<Dictionary<string, Setbacks>> SetbacksOfAsync(WorkKind kind, CancellationToken cancel)
     {
         if (!hasCountedCrashes)
             await CountCrashesOnceAsync(cancel);
-        while (ended.TryDequeue(out var attempt))
+        while (attemptsToDelete.TryDequeue(out var attempt))
             if (!await TryEndAsync(attempt))
                 break;
         return await store.ListAsync(kind, cancel);
@@ -110,7 +110,7 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
 
     private async Task CountCrashesOnceAsync(CancellationToken cancel)
     {
-        await starting.WaitAsync(cancel);
+        await crashCountLock.WaitAsync(cancel);
         try
         {
             if (!hasCountedCrashes)
@@ -119,22 +119,22 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         }
         finally
         {
-            starting.Release();
+            crashCountLock.Release();
         }
     }
 
-    private async ValueTask RunOrSplitAsync<T>(Batches<T> batches, T[] batch, ConcurrentQueue<T> undone)
+    private async ValueTask RunOrSplitAsync<T>(Batches<T> batches, T[] batch, ConcurrentQueue<T> failedItems)
     {
-        if (await FaultOfAsync(batches, batch) is not { } fault)
+        if (await RunAndCatchAsync(batches, batch) is not { } fault)
             return;
         if (batch is [var item])
         {
             await FailAsync(batches.Kind, batches.KeyOf(item), Setbacks.None, fault);
-            undone.Enqueue(item);
+            failedItems.Enqueue(item);
             return;
         }
-        await RunOrSplitAsync(batches, batch[..(batch.Length / 2)], undone);
-        await RunOrSplitAsync(batches, batch[(batch.Length / 2)..], undone);
+        await RunOrSplitAsync(batches, batch[..(batch.Length / 2)], failedItems);
+        await RunOrSplitAsync(batches, batch[(batch.Length / 2)..], failedItems);
     }
 
     private async Task<bool> RetryAsync<T>(Batches<T> batches, T item, Setbacks before, CancellationToken cancel)
@@ -146,7 +146,7 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         var isSuspect = before.Crashes > 0;
         if (isSuspect)
         {
-            await oneSuspect.WaitAsync(cancel);
+            await suspectLock.WaitAsync(cancel);
             log.Log(
                 before.Crashes > 1 ? LogLevel.Warning : LogLevel.Debug,
                 "The host has ended {Count} times during {Work} of {Item}. Trying it again.",
@@ -158,18 +158,18 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         Exception? fault = null;
         try
         {
-            await RecordedAsync(new(batches.Kind.Id, [key]), async () => fault = await FaultOfAsync(batches, [item]));
+            await RunAsAttemptAsync(new(batches.Kind.Id, [key]), async () => fault = await RunAndCatchAsync(batches, [item]));
         }
         finally
         {
             if (isSuspect)
-                oneSuspect.Release();
+                suspectLock.Release();
         }
         await (fault is null ? store.ForgetAsync(batches.Kind, key) : FailAsync(batches.Kind, key, before, fault));
         return fault is null;
     }
 
-    private async Task RecordedAsync(Attempt attempt, Func<Task> work)
+    private async Task RunAsAttemptAsync(Attempt attempt, Func<Task> work)
     {
         try
         {
@@ -191,19 +191,19 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         }
         catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {
-            ended.Enqueue(attempt);
+            attemptsToDelete.Enqueue(attempt);
             return false;
         }
     }
 
-    private async Task<Exception?> FaultOfAsync<T>(Batches<T> batches, T[] batch)
+    private async Task<Exception?> RunAndCatchAsync<T>(Batches<T> batches, T[] batch)
     {
         try
         {
             await batches.Work(batch);
             return null;
         }
-        catch (Exception fault) when (IsOwnFault(fault))
+        catch (Exception fault) when (CountsAgainstItem(fault))
         {
             return fault;
         }
@@ -213,12 +213,12 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
     /// Cancellations, timeouts and outages do not count. Any other database error counts if it can be recorded, because
     /// that shows that the database works.
     /// </summary>
-    private bool IsOwnFault(Exception fault) =>
+    private bool CountsAgainstItem(Exception fault) =>
         fault is not (OperationCanceledException or TimeoutException)
         && !database.IsTransient(fault)
         && !DatabaseFaults.IsOutage(fault)
         && !DatabaseFaults.IsOutcomeUnknown(fault)
-        && (fault.InnerException is not { } cause || IsOwnFault(cause));
+        && (fault.InnerException is not { } cause || CountsAgainstItem(cause));
 
     private async Task FailAsync(WorkKind kind, string key, Setbacks before, Exception fault)
     {

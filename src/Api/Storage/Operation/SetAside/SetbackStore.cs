@@ -51,9 +51,9 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
     /// <summary>Forgets the items that nothing has asked for in a long time, such as the deadline of a case that has ended.</summary>
     public async Task DropOldAsync(CancellationToken cancel)
     {
-        var before = time.GetUtcNow() - MaxAge;
+        var cutoff = time.GetUtcNow() - MaxAge;
         var all = await ReadAsync<Setbacks>(SetbackPrefix, cancel);
-        var old = all.Where(row => row.Value.At < before && row.Value.Crashes < Setbacks.MaxAttempts);
+        var old = all.Where(row => row.Value.At < cutoff && row.Value.Crashes < Setbacks.MaxAttempts);
         await WriteAsync(old.Select(row => Delete.With(SetbackPrefix + row.Key)));
     }
 
@@ -61,12 +61,12 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
         ReadAsync<Setbacks>($"{SetbackPrefix}{kind.Id}/", cancel);
 
     internal Task SaveAsync(WorkKind kind, string key, Setbacks setbacks) =>
-        WriteAsync([Saving(kind.Id, key, setbacks)]);
+        WriteAsync([BuildSaveCall(kind.Id, key, setbacks)]);
 
     internal Task ForgetAsync(WorkKind kind, string key) => WriteAsync([Delete.With(NameOf(kind.Id, key))]);
 
     internal Task BeginAsync(Attempt attempt) =>
-        WriteAsync([SettingStore.Setting($"{AttemptPrefix}{attempt.Id}", JsonSerializer.Serialize(attempt))]);
+        WriteAsync([SettingStore.BuildSetCall($"{AttemptPrefix}{attempt.Id}", JsonSerializer.Serialize(attempt))]);
 
     internal Task EndAsync(Attempt attempt) => WriteAsync([Delete.With($"{AttemptPrefix}{attempt.Id}")]);
 
@@ -85,13 +85,13 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
             await WriteAsync(
                 from key in attempt.Keys.Distinct()
                 let before = known.GetValueOrDefault(key, Setbacks.None)
-                select Saving(attempt.Kind, key, before with { Crashes = before.Crashes + 1, At = time.GetUtcNow() })
+                select BuildSaveCall(attempt.Kind, key, before with { Crashes = before.Crashes + 1, At = time.GetUtcNow() })
             );
         }
     }
 
-    private static Call Saving(string kind, string key, Setbacks setbacks) =>
-        SettingStore.Setting(NameOf(kind, key), JsonSerializer.Serialize(setbacks));
+    private static Call BuildSaveCall(string kind, string key, Setbacks setbacks) =>
+        SettingStore.BuildSetCall(NameOf(kind, key), JsonSerializer.Serialize(setbacks));
 
     private static string NameOf(string kind, string key) => $"{SetbackPrefix}{kind}/{key}";
 
@@ -111,7 +111,7 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
     /// </summary>
     private async Task WriteAsync(IEnumerable<Call> calls)
     {
-        if (calls.ToArray() is [_, ..] some)
-            await database.WriteAsync(some, CancellationToken.None);
+        if (calls.ToArray() is [_, ..] nonEmptyCalls)
+            await database.WriteAsync(nonEmptyCalls, CancellationToken.None);
     }
 }

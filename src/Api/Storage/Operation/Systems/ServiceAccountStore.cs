@@ -27,13 +27,13 @@ public sealed class ServiceAccountStore(IDatabase database)
 
     public async Task<IReadOnlyList<ServiceAccount>> AllAsync() => await database.ListAsync(ReadAll.With(), Read);
 
-    public async Task<ServiceAccount?> OwnerAsync(string tokenHash) =>
+    public async Task<ServiceAccount?> FindByTokenAsync(string tokenHash) =>
         (await database.ListAsync(ReadByToken.With(tokenHash), Read)).FirstOrDefault();
 
     public static async Task<ServiceAccount?> FindAsync(ITransaction transaction, string id) =>
         (await transaction.ListAsync(ReadById.With(id), Read)).FirstOrDefault();
 
-    public static Call Adding(ServiceAccount account, string tokenHash) =>
+    public static Call BuildAddCall(ServiceAccount account, string tokenHash) =>
         Insert.With(
             account.Id,
             account.Name,
@@ -43,7 +43,7 @@ public sealed class ServiceAccountStore(IDatabase database)
             tokenHash
         );
 
-    public static Call Revoking(string id) => Revoke.With(id);
+    public static Call BuildRevokeCall(string id) => Revoke.With(id);
 
     private static ServiceAccount Read(Row row) =>
         new(

@@ -12,16 +12,16 @@ namespace Procedures.Api.Storage.Operation.Systems;
 public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 {
     private const string Columns = "case_id, number, connection, state, attempts, last_answer, queued_at";
-    private const string One = "case_id = $1:case and number = $2:int";
+    private const string ByMessageId = "case_id = $1:case and number = $2:int";
     private const string Undelivered = "state in ('queued', 'failed')";
 
     // No message is postponed for so long. One that is due later was written before the clock was set back.
-    private const long MaxWait = 65 * 60_000;
+    private const long MaxWaitMilliseconds = 65 * 60_000;
 
     private static readonly string ReceiverIsBusy = $"""
         select 1 from webhook_outbox
         where state = 'queued' and connection = $1 and last_answer = '{Webhook.Busy}'
-          and due_at > $2 and due_at <= $2 + {MaxWait}
+          and due_at > $2 and due_at <= $2 + {MaxWaitMilliseconds}
         """;
     private const string ReceiverIsGone =
         $"select 1 from webhook_outbox where state = 'failed' and connection = $1 and last_answer = '{Webhook.Gone}'";
@@ -33,17 +33,17 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         $"update webhook_outbox set state = 'dropped' where case_id = $1:case and entry >= $2:int and {Undelivered}"
     );
     private static readonly Statement Drop = new(
-        $"update webhook_outbox set state = 'dropped' where {One} and {Undelivered}"
+        $"update webhook_outbox set state = 'dropped' where {ByMessageId} and {Undelivered}"
     );
-    private static readonly Statement Deliver = new($"update webhook_outbox set state = 'delivered' where {One}");
+    private static readonly Statement Deliver = new($"update webhook_outbox set state = 'delivered' where {ByMessageId}");
     private static readonly Statement RecordFailure = new(
-        $"update webhook_outbox set state = $3:text, last_answer = $4:text, due_at = $5:long where {One} and state = 'queued'"
+        $"update webhook_outbox set state = $3:text, last_answer = $4:text, due_at = $5:long where {ByMessageId} and state = 'queued'"
     );
     private static readonly Statement Renew = new(
-        $"update webhook_outbox set due_at = $4:long where {One} and state = 'queued' and due_at = $3:long"
+        $"update webhook_outbox set due_at = $4:long where {ByMessageId} and state = 'queued' and due_at = $3:long"
     );
     private static readonly Statement Requeue = new(
-        $"update webhook_outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $3:long where {One} and {Undelivered}"
+        $"update webhook_outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $3:long where {ByMessageId} and {Undelivered}"
     );
     private static readonly Statement ReadOfCase = new(
         $"select {Columns} from webhook_outbox where case_id = $1:case order by number"
@@ -65,7 +65,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         update webhook_outbox set due_at = $3:long, attempts = attempts + 1
         where (case_id, number) = (
           select case_id, number from webhook_outbox
-          where state = 'queued' and connection = $1:text and (due_at <= $2:long or due_at > $2 + {MaxWait})
+          where state = 'queued' and connection = $1:text and (due_at <= $2:long or due_at > $2 + {MaxWaitMilliseconds})
             and not exists ({ReceiverIsBusy}) and not exists ({ReceiverIsGone})
           order by due_at, case_id, number limit 1{database.SkipLocked})
         returning {Columns}
@@ -74,11 +74,11 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 
     /// <summary>Returns the outbox calls to write in the same commit as an entry.</summary>
     /// <param name="undoneFrom">the first entry that this one undoes</param>
-    internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry, int? undoneFrom, Instant realNow)
+    internal static IEnumerable<Call> BuildCallsForEntry(CaseId @case, CaseEntry entry, int? undoneFrom, Instant realNow)
     {
         if (undoneFrom is { } first)
             yield return DropUndone.With(@case, first);
-        foreach (var sent in entry.Events.Only<DataSent>())
+        foreach (var sent in entry.Events.OfKind<DataSent>())
             yield return Insert.With(@case, sent.Number, entry.Number, sent.Connection, entry.At, realNow);
     }
 
@@ -114,9 +114,9 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
             (id, from, to) => Renew.With(id.Case, id.Number, from, to)
         );
 
-    public Task DeliveredAsync(WebhookId id) => database.WriteAsync([Deliver.With(id.Case, id.Number)]);
+    public Task MarkDeliveredAsync(WebhookId id) => database.WriteAsync([Deliver.With(id.Case, id.Number)]);
 
-    public Task DropAsync(WebhookId id) => database.WriteAsync([Dropping(id)]);
+    public Task DropAsync(WebhookId id) => database.WriteAsync([BuildDropCall(id)]);
 
     /// <param name="retryAfter">null: it is not tried again until somebody asks</param>
     public Task RecordFailureAsync(WebhookId id, string answer, TimeSpan? retryAfter)
@@ -127,17 +127,17 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         ]);
     }
 
-    public static Call Dropping(WebhookId id) => Drop.With(id.Case, id.Number);
+    public static Call BuildDropCall(WebhookId id) => Drop.With(id.Case, id.Number);
 
-    public Call Requeuing(WebhookId id) => Requeue.With(id.Case, id.Number, clock.Real);
+    public Call BuildRequeueCall(WebhookId id) => Requeue.With(id.Case, id.Number, clock.Real);
 
     /// <summary>Returns a case's messages. The caller has checked access to the case.</summary>
     public async Task<IReadOnlyList<Webhook>> ListForCaseAsync(CaseId id) =>
         await database.ListAsync(ReadOfCase.With(id), Read);
 
     /// <summary>The failed messages of ordinary cases, then those that are being tried again.</summary>
-    public async Task<IReadOnlyList<Webhook>> FailingAsync(int most) =>
-        await database.ListAsync(ReadFailing.With(most), Read);
+    public async Task<IReadOnlyList<Webhook>> FailingAsync(int limit) =>
+        await database.ListAsync(ReadFailing.With(limit), Read);
 
     private static Webhook Read(Row row) =>
         new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Int(4), row.TextOrNull(5), row.Instant(6));

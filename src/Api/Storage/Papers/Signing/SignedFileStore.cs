@@ -32,7 +32,7 @@ public sealed class SignedFileStore(IDatabase database)
     /// <summary>The key of the signer's acceptances of a paper's files. They are stored as content, so that their reasons are encrypted.</summary>
     public static string AcceptedKey(string paper) => $"accepted {paper}";
 
-    public static Call DroppingWaiting(WorkItemKey work) => Drop.With(WaitingKey(work));
+    public static Call BuildDropWaitingCall(WorkItemKey work) => Drop.With(WaitingKey(work));
 
     public static async Task<bool> AnyAsync(IDatabase database, string paper) =>
         await database.AnyAsync(ReadReports.With(paper), default);
@@ -43,16 +43,16 @@ public sealed class SignedFileStore(IDatabase database)
     public Task<List<string>> ReportsAsync(string paper) =>
         database.ListAsync(ReadReports.With(paper), row => row.Text(0));
 
-    public static async Task<bool> HasAsync(ITransaction transaction, string paper, string id) =>
+    public static async Task<bool> HasFileAsync(ITransaction transaction, string paper, string id) =>
         (await transaction.ListAsync(ReadContent.With(paper, id), _ => true)).Count > 0;
 
     /// <returns>the stored file; if two first downloads happen at once, both get the same one</returns>
     public async Task<byte[]> AddOriginalAsync(string paper, CaseId @case, byte[] content)
     {
-        await database.WriteAsync([Adding(paper, Original, @case, report: null, content)]);
+        await database.WriteAsync([BuildAddCall(paper, Original, @case, report: null, content)]);
         return (await ContentAsync(paper, Original))!;
     }
 
-    public Call Adding(string paper, string id, CaseId @case, string? report, byte[] content) =>
+    public Call BuildAddCall(string paper, string id, CaseId @case, string? report, byte[] content) =>
         Add.With(paper, id, @case, report, database.Cipher.Encrypt(content));
 }

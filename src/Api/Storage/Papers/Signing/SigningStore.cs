@@ -59,7 +59,7 @@ public sealed class SigningStore(IDatabase database)
         """
     );
 
-    private static readonly Statement CountHeld = new(
+    private static readonly Statement CountAssigned = new(
         $"""
         select r.state, count(distinct r.id) from work_item_assignees a
         join signing_items i on i.case_id = a.case_id and i.item = a.item
@@ -94,7 +94,7 @@ public sealed class SigningStore(IDatabase database)
     public async Task<bool> IssuesNationallyAsync(OrganisationId issuer) =>
         await database.AnyAsync(ReadNational.With(issuer), default);
 
-    public static Call Switching(OrganisationId issuer, bool on, bool national = false) =>
+    public static Call BuildSwitchCall(OrganisationId issuer, bool on, bool national = false) =>
         on ? AddIssuer.With(issuer, national) : DropIssuer.With(issuer);
 
     public async Task<SigningRequest?> FindAsync(string id) =>
@@ -131,13 +131,13 @@ public sealed class SigningStore(IDatabase database)
     }
 
     /// <summary>Counts the requests of the tasks that are assigned to the reader, by their state.</summary>
-    public async Task<Dictionary<ApprovalState, int>> CountHeldAsync(ReadScope scope)
+    public async Task<Dictionary<ApprovalState, int>> CountAssignedAsync(ReadScope scope)
     {
-        var call = CountHeld.With(scope.Person, InboxStore.LostPostsOf(scope));
+        var call = CountAssigned.With(scope.Person, InboxStore.LostPostsOf(scope));
         return (await database.ListAsync(call, row => (row.Enum<ApprovalState>(0), row.Int(1)))).ToDictionary();
     }
 
-    public Call Adding(SigningRequest request) =>
+    public Call BuildAddCall(SigningRequest request) =>
         AddRequest.With(
             request.Id,
             request.Work.Case,
@@ -148,10 +148,10 @@ public sealed class SigningStore(IDatabase database)
             ContentOf(request)
         );
 
-    public static Call Linking(WorkItemKey work, string request, string digest) =>
+    public static Call BuildLinkCall(WorkItemKey work, string request, string digest) =>
         PutItem.With(work.Case, work.Item, request, digest);
 
-    public Call Answering(SigningRequest answered) => SetAnswer.With(answered.Id, answered.State, ContentOf(answered));
+    public Call BuildAnswerCall(SigningRequest answered) => SetAnswer.With(answered.Id, answered.State, ContentOf(answered));
 
     private string ContentOf(SigningRequest request) =>
         database.Cipher.Encrypt(JsonSerializer.Serialize(request.Draft, CaseJson.Options));

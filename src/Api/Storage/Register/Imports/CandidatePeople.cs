@@ -76,7 +76,7 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
         var memberNumbers = lines
             .Select(line => SameWords.Normalize(line.MemberNumber))
             .Where(number => number.Length > 0);
-        var holders = await HeldNumbers.HoldersAsync(read, HeldNumbers.OfMember, memberNumbers);
+        var holders = await HeldNumbers.HoldersAsync(read, HeldNumbers.MemberKind, memberNumbers);
         var found = holders.SelectMany(people => people).ToList();
         Query[] queries =
         [
@@ -94,10 +94,10 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
     /// <summary>Adds the other members within a path. Returns false, and adds nobody, if most members there match no line.</summary>
     public async Task<bool> TryAddMembersAsync(string path)
     {
-        var most = 2 * added.Count;
+        var maxMembers = 2 * added.Count;
         var members = new List<PersonId>();
-        await read([new(MembersWithin.With(path, UnitPaths.EndOf(path), most + 1), row => members.Add(row.Person(0)))]);
-        if (members.Count > most)
+        await read([new(MembersWithin.With(path, UnitPaths.EndOf(path), maxMembers + 1), row => members.Add(row.Person(0)))]);
+        if (members.Count > maxMembers)
             return false;
         await AddAsync(members);
         return true;
@@ -121,7 +121,7 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
                 .. ReadCards.BuildQueries(block, row =>
                     cards[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)
                 ),
-                .. ReadHistories.BuildQueries(block, row => Choose(records, row)),
+                .. ReadHistories.BuildQueries(block, row => KeepRowForDay(records, row)),
             ]);
             foreach (var person in block.Where(records.ContainsKey))
             {
@@ -134,7 +134,7 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
     }
 
     /// <summary>The last row that covers the day counts. If none covers it, the last row of all does.</summary>
-    private void Choose(Dictionary<PersonId, (string Json, bool CoversDay)> records, Row row)
+    private void KeepRowForDay(Dictionary<PersonId, (string Json, bool CoversDay)> records, Row row)
     {
         var coversDay = row.Day(2) <= on && !(row.DayOrNull(3) < on);
         if (coversDay || !records.GetValueOrDefault(row.Person(0)).CoversDay)

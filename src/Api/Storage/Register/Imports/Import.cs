@@ -75,15 +75,15 @@ public sealed record ImportCounts(
 
     public static ImportCounts From(IReadOnlyDictionary<string, int> rows)
     {
-        int Of(RowState state) => rows.GetValueOrDefault(state.Id());
+        int CountOf(RowState state) => rows.GetValueOrDefault(state.Id());
         return new(
-            Of(RowState.New),
-            Of(RowState.Changed),
-            Of(RowState.Same),
-            Of(RowState.Conflict),
-            Of(RowState.Error),
-            Of(RowState.Skipped),
-            Of(RowState.Missing)
+            CountOf(RowState.New),
+            CountOf(RowState.Changed),
+            CountOf(RowState.Same),
+            CountOf(RowState.Conflict),
+            CountOf(RowState.Error),
+            CountOf(RowState.Skipped),
+            CountOf(RowState.Missing)
         );
     }
 }

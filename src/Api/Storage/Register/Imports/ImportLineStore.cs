@@ -56,10 +56,10 @@ public static class ImportLineStore
     /// <summary>Finds a line by its sheet and row, such as "Đảng viên!20".</summary>
     public static async Task<ImportLine?> FindAsync(IDatabase database, int import, string place)
     {
-        var mark = place.LastIndexOf('!');
-        if (mark < 0 || !int.TryParse(place[(mark + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var at))
+        var separator = place.LastIndexOf('!');
+        if (separator < 0 || !int.TryParse(place[(separator + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var rowNumber))
             return null;
-        return (await database.ListAsync(AtPlace.With(import, place[..mark], at), Read)).FirstOrDefault();
+        return (await database.ListAsync(AtPlace.With(import, place[..separator], rowNumber), Read)).FirstOrDefault();
     }
 
     /// <summary>The posts of all files that were confirmed, in their order.</summary>
@@ -82,7 +82,7 @@ public static class ImportLineStore
         ];
 
     /// <summary>Checks whether a line is about a member. Both kinds of list share one table, and only members' lines have cells.</summary>
-    private static bool IsMember(string line) => line.Contains("\"cells\":", StringComparison.Ordinal);
+    private static bool IsMemberLine(string line) => line.Contains("\"cells\":", StringComparison.Ordinal);
 
     private static ImportLine Read(Row row) =>
         new(
@@ -92,13 +92,13 @@ public static class ImportLineStore
             row.Text(4),
             row.OrganisationOrNull(5),
             row.PersonOrNull(6),
-            row.DecryptedTextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null,
+            row.DecryptedTextOrNull(7) is { } line && IsMemberLine(line) ? ImportJson.Read<ListedMember>(line) : null,
             LineRemarks.Read(row.DecryptedTextOrNull(8))
         )
         {
             Code =
                 row.DecryptedTextOrNull(7) is { } listed
-                && !IsMember(listed)
+                && !IsMemberLine(listed)
                 && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } organisation
                     ? organisation.Code
                     : null,
@@ -124,8 +124,8 @@ public static class ImportLineStore
         CancellationToken cancel
     )
     {
-        if (lines.Any(line => line.HasOwnDetails))
-            await database.WriteAsync([OwnDetailsMark.Setting()], cancel);
+        if (lines.Any(line => line.HasCustomColumns))
+            await database.WriteAsync([OwnDetailsMark.BuildSetCall()], cancel);
         await database.ImportAsync([StagedLine.Table(import, lines, database.Cipher)], cancel);
     }
 

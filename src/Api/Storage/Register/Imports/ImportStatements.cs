@@ -39,13 +39,13 @@ internal static class ImportStatements
     );
 
     // only cells that already have full members: a cell's first members change the base of no earlier vote
-    public static readonly Statement Joining = new(
+    public static readonly Statement ReadJoiningPeople = new(
         $"""
         select organisation, valid_from, record from import_rows where {IsNewPerson}
         and exists (select 1 from persons p where p.cell = import_rows.organisation and p.state = 'official') order by number
         """
     );
-    public static readonly Statement Leaving = new(
+    public static readonly Statement ReadLeavingPeople = new(
         $"select organisation, valid_from, record from import_rows where {IsNewPerson} and not kept order by number"
     );
 
@@ -78,7 +78,7 @@ internal static class ImportStatements
     // the lines that confirming writes, or that an undo reverses (all but the kept ones)
     public static readonly Statement Lines = new($"{LinesAfter} order by number limit $3:int");
     public static readonly Statement Changes = new($"{LinesAfter} and seen is not null order by number limit $3:int");
-    public static readonly Statement WithCards = new(
+    public static readonly Statement ReadCardHolders = new(
         "select person from import_rows where import = $1:int and state in ('new', 'changed') and card is not null"
     );
     public static readonly Statement PutEmail = new("update persons set email = $2:text where id = $1:int");
@@ -101,20 +101,20 @@ internal static class ImportStatements
         or exists (select 1 from member_rows m where m.person = import_rows.person and m.cause <> $4:text and m.recorded_at >= $2))
         """
     );
-    public static readonly Statement Kept = new(
+    public static readonly Statement ReadKeptNames = new(
         "select name from import_rows where import = $1:int and kept order by number"
     );
-    public static readonly Statement TakeOffLists = new(
+    public static readonly Statement EndHistories = new(
         $"""
         insert into member_rows (person, organisation, valid_from, valid_to, recorded_at, cause, state, record)
         select person, organisation, valid_from, valid_to, $2:long, $3:text, 'out', replace(replace(record, '"state":"official"', '"state":"out"'), '"state":"probationary"', '"state":"out"')
         from member_rows where cause = $4:text and person in (select person from import_rows where {IsNewPerson} and not kept)
         """
     );
-    public static readonly Statement TakenOff = new(
+    public static readonly Statement ReadPeopleToRemove = new(
         $"select person from import_rows where {IsNewPerson} and not kept order by number"
     );
-    public static readonly Statement TakeOff = new(
+    public static readonly Statement MarkPeopleOut = new(
         $"update persons set state = 'out' where id in (select person from import_rows where {IsNewPerson} and not kept)"
     );
     public static readonly Statement Keep = new(
@@ -123,10 +123,10 @@ internal static class ImportStatements
 
     // frees the member numbers of the people who are taken off the lists
     public static readonly Statement ReleaseNumbers = new(
-        $"update held_numbers set sharer = person where kind = '{HeldNumbers.OfMember}' and person in (select person from import_rows where {IsNewPerson} and not kept)"
+        $"update held_numbers set sharer = person where kind = '{HeldNumbers.MemberKind}' and person in (select person from import_rows where {IsNewPerson} and not kept)"
     );
     public static readonly Statement AnnulCards = new(
         "update records set state = 'annulled' where cause = $2:text and person in (select person from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and not kept)"
     );
-    public static readonly Statement ActAt = new("select at from administration_acts where number = $1:int");
+    public static readonly Statement ReadAuditEntryTime = new("select at from administration_acts where number = $1:int");
 }

@@ -17,10 +17,10 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement MembersByCell = new(
         "select cell, count(*) from persons where state in ('official', 'probationary') group by cell"
     );
-    private static readonly Statement Added = new(
+    private static readonly Statement CountNewMembers = new(
         "select organisation, count(*) from import_rows where import = $1:int and state = 'new' and organisation is not null group by organisation limit 2000"
     );
-    private static readonly Statement InCell = new(
+    private static readonly Statement CountMembersInCell = new(
         "select count(*) from persons where cell = $1:int and state in ('official', 'probationary')"
     );
     private const string Columns = """
@@ -37,7 +37,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:int, $7:text, $8:long, 'reading', $9:int, $9, $10:day, $11:text, '{}', 0, 1, 0)
         """
     );
-    private static readonly Statement One = new($"select {Columns} where number = $1:int");
+    private static readonly Statement ReadOne = new($"select {Columns} where number = $1:int");
     private static readonly Statement Latest = new(
         $"select {Columns} where kind = $1:text order by number desc limit 50"
     );
@@ -72,7 +72,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement LastLine = new(
         "select coalesce(max(number), 0) from import_rows where import = $1:int"
     );
-    private static readonly Statement Old = new(
+    private static readonly Statement ReadOldUnconfirmed = new(
         $"select {Columns} where state in ('reading', 'read', 'refused') and at < $1:long"
     );
     private static readonly Statement CountLines = new(
@@ -119,14 +119,14 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         );
 
     public async Task<Import?> FindAsync(int number, CancellationToken cancel = default) =>
-        await database.OneAsync(One.With(number), Read, cancel);
+        await database.OneAsync(ReadOne.With(number), Read, cancel);
 
     /// <summary>The posts of all files that were confirmed, in their order.</summary>
     public Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(CancellationToken cancel = default) =>
         ImportLineStore.OfferedPostsAsync(database, cancel);
 
-    public static Query Reading(int number, Action<Import> onImport) =>
-        new(One.With(number), row => onImport(Read(row)));
+    public static Query BuildFindQuery(int number, Action<Import> onImport) =>
+        new(ReadOne.With(number), row => onImport(Read(row)));
 
     /// <summary>Returns the last 50 imports, the newest first.</summary>
     public async Task<ImmutableArray<Import>> ListAsync(ListKind kind, CancellationToken cancel = default) =>
@@ -157,7 +157,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         await database.TryWriteAsync(Renew.With(import.Number, import.Version, Now + ClaimLength));
 
     /// <summary>Records progress. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
-    public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) =>
+    public async Task<bool> RecordProgressAsync(Import import, int lines, CancellationToken cancel) =>
         await database.TryWriteAsync(Progress.With(import.Number, import.Version, lines, Now + ClaimLength), cancel);
 
     public async Task<bool> FinishAsync(
@@ -186,13 +186,13 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         );
 
     /// <summary>Stores the answers. Returns false if somebody else has answered, confirmed or abandoned the import in the meantime.</summary>
-    public async Task<bool> AnswerAsync(Import import, ImmutableDictionary<string, string> answers, bool again) =>
+    public async Task<bool> AnswerAsync(Import import, ImmutableDictionary<string, string> answers, bool readAgain) =>
         await database.TryWriteAsync(
             SetAnswers.With(
                 import.Number,
                 import.Version,
                 ImportJson.Write(answers),
-                again ? ImportStates.Reading : import.State
+                readAgain ? ImportStates.Reading : import.State
             )
         );
 
@@ -211,7 +211,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         if (!await database.TryWriteAsync(Abandon.With(import.Number), cancel))
             return false;
         if (import.File is { } file)
-            await database.WriteAsync(FileStore.Dropping(file), cancel);
+            await database.WriteAsync(FileStore.BuildDeleteCalls(file), cancel);
         await DropLinesAsync(import.Number, cancel);
         return true;
     }
@@ -226,7 +226,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     /// <summary>Returns the unconfirmed imports that are older than the given age.</summary>
     public async Task<ImmutableArray<Import>> OlderThanAsync(TimeSpan age, CancellationToken cancel) =>
-        [.. await database.ListAsync(Old.With(Instant.From(time.GetUtcNow() - age)), Read, cancel)];
+        [.. await database.ListAsync(ReadOldUnconfirmed.With(Instant.From(time.GetUtcNow() - age)), Read, cancel)];
 
     public static string IdOf(ListKind kind) =>
         kind switch
@@ -272,20 +272,20 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     public Task<List<(OrganisationId Cell, int Members)>> MembersByCellAsync() =>
         database.ListAsync(MembersByCell.With(), row => (row.Organisation(0), row.Int(1)));
 
-    public Task<int> MembersOfAsync(OrganisationId cell) =>
-        database.SingleAsync(InCell.With(cell), row => (int)row.Long(0));
+    public Task<int> CountMembersAsync(OrganisationId cell) =>
+        database.SingleAsync(CountMembersInCell.With(cell), row => (int)row.Long(0));
 
     /// <summary>How many new members a list brings to each cell.</summary>
     public async Task<Dictionary<OrganisationId, int>> NewMembersAsync(int number) =>
-        (await database.ListAsync(Added.With(number), row => (row.Organisation(0), (int)row.Long(1)))).ToDictionary();
+        (await database.ListAsync(CountNewMembers.With(number), row => (row.Organisation(0), (int)row.Long(1)))).ToDictionary();
 
     /// <summary>Drops the uploaded file; the import stays.</summary>
     public Task DropFileAsync(int number, string file, CancellationToken cancel) =>
-        database.WriteAsync([DropFile.With(number), .. FileStore.Dropping(file)], cancel);
+        database.WriteAsync([DropFile.With(number), .. FileStore.BuildDeleteCalls(file)], cancel);
 
     /// <summary>Records that an import is confirmed, with its lines as the transaction has left them.</summary>
     /// <param name="act">the entry of the audit log</param>
-    public static async Task<Call> ConfirmingAsync(ITransaction transaction, int number, int act, ImportOutcome outcome)
+    public static async Task<Call> BuildConfirmCallAsync(ITransaction transaction, int number, int act, ImportOutcome outcome)
     {
         var lines = await transaction.ListAsync(CountLines.With(number), row => (row.Text(0), (int)row.Long(1)));
         return ImportStatements.Confirm.With(
@@ -296,6 +296,6 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         );
     }
 
-    public static Call Undoing(int number, int act, ImportOutcome outcome) =>
+    public static Call BuildUndoCall(int number, int act, ImportOutcome outcome) =>
         ImportStatements.Undo.With(number, act, ImportJson.Write(outcome));
 }

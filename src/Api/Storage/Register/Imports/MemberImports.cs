@@ -55,7 +55,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var firstLists = await FirstListsAsync(transaction, import);
         var bases = await BasesOfAsync(
             transaction,
-            ImportStatements.Joining.With(import.Number),
+            ImportStatements.ReadJoiningPeople.With(import.Number),
             directory,
             firstLists
         );
@@ -69,7 +69,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var moved = new HashSet<PersonId>();
         await foreach (var (row, found) in ChangesAsync(transaction, import))
         {
-            var rows = FollowedHistory.Follow(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
+            var rows = FollowedHistory.ApplyFrom(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
             await transaction.WriteAsync([
                 .. RegisterRows.BuildCalls(found.History, rows, directory, now),
                 .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
@@ -79,10 +79,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 moved.Add(row.Person);
             written++;
         }
-        await FollowCardsAsync(transaction, import, holders => HeldNumbers.FollowingRecords(holders, now));
+        await UpdateCardNumbersAsync(transaction, import, holders => HeldNumbers.BuildNewRecordCalls(holders, now));
         await NewAddresses.UpdateOutboxAsync(transaction, clock);
         // the reference data caches the groups of namesakes, which this list may have changed
-        await transaction.WriteAsync([Rules.ReferenceDataCache.Invalidating()]);
+        await transaction.WriteAsync([Rules.ReferenceDataCache.BuildInvalidateCall()]);
         var ended = EndedPosts(import, directory, moved);
         await transaction.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
         var after =
@@ -109,30 +109,30 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var now = clock.Now;
         var cause = RegisterRows.CauseOf(act);
         var importCause = RegisterRows.CauseOf(import.ConfirmedAct!.Value);
-        var confirmed = await transaction.OneAsync(ImportStatements.ActAt.With(import.ConfirmedAct), row =>
+        var confirmedAt = await transaction.OneAsync(ImportStatements.ReadAuditEntryTime.With(import.ConfirmedAct), row =>
             row.Instant(0)
         );
         await transaction.WriteAsync([
-            ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, importCause),
+            ImportStatements.KeepPeople.With(import.Number, confirmedAt, import.ConfirmedAct, importCause),
         ]);
         var firstLists = await FirstListsAsync(transaction, import);
         var bases = await BasesOfAsync(
             transaction,
-            ImportStatements.Leaving.With(import.Number),
+            ImportStatements.ReadLeavingPeople.With(import.Number),
             directory,
             firstLists
         );
         var undoneCount = (
             await transaction.WriteAsync([
-                ImportStatements.TakeOff.With(import.Number),
+                ImportStatements.MarkPeopleOut.With(import.Number),
                 ImportStatements.ReleaseNumbers.With(import.Number),
             ])
         )[0];
-        await TakeOffListsAsync(transaction, import, now, cause, importCause);
+        await EndHistoriesAsync(transaction, import, now, cause, importCause);
         var loader = new FactLoader(transaction.ReadAsync, now);
         await foreach (var (row, found) in ChangesAsync(transaction, import))
         {
-            var rows = FollowedHistory.TakeBack(found.History, importCause, now, cause);
+            var rows = FollowedHistory.Undo(found.History, importCause, now, cause);
             var isInvalid = MemberHistory.FaultOf(found.History, rows, rules, now) is not null;
             if (isInvalid || await loader.TakesUsedNumberAsync(found.History, rows))
             {
@@ -148,11 +148,11 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
             undoneCount++;
         }
         await transaction.WriteAsync([ImportStatements.AnnulCards.With(import.Number, importCause)]);
-        await FollowCardsAsync(transaction, import, HeldNumbers.FollowingRestoredRecords);
-        var keptNames = await transaction.ListAsync(ImportStatements.Kept.With(import.Number), row => row.Text(0));
+        await UpdateCardNumbersAsync(transaction, import, HeldNumbers.BuildRestoredRecordCalls);
+        var keptNames = await transaction.ListAsync(ImportStatements.ReadKeptNames.With(import.Number), row => row.Text(0));
         await NewAddresses.UpdateOutboxAsync(transaction, clock);
         // the reference data caches the groups of namesakes, which this list may have changed
-        await transaction.WriteAsync([Rules.ReferenceDataCache.Invalidating()]);
+        await transaction.WriteAsync([Rules.ReferenceDataCache.BuildInvalidateCall()]);
         // restore the posts that ended because somebody moved, unless they were changed since
         var posts = import.Outcome!.Posts.IsDefaultOrEmpty
             ? []
@@ -166,7 +166,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 : directory.With(
                     posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post)
                 );
-        after = await NewCellStore.TakeBackAsync(transaction, import, after ?? directory) ?? after;
+        after = await NewCellStore.UndoAsync(transaction, import, after ?? directory) ?? after;
         return new(import.Outcome.AfterUndo(undoneCount, keptNames), after) { Bases = VoteBaseChange.Earliest(bases) };
     }
 
@@ -191,24 +191,24 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
     {
         var now = clock.Now;
         var byCell = new Dictionary<OrganisationId, VoteBaseChange>();
-        await transaction.ReadAsync(new Query(people, Count));
+        await transaction.ReadAsync(new Query(people, KeepEarliestChange));
         return [.. byCell.Values.OrderBy(change => change.Organisation.Value)];
 
         // a province's list is long, and one change is enough for a cell
-        void Count(Row row)
+        void KeepEarliestChange(Row row)
         {
             var from = row.Day(1);
             if (byCell.TryGetValue(row.Organisation(0), out var known) && known.From <= from)
                 return;
-            var only = new MemberRow(MemberJson.Read(row.DecryptedText(2)), from, null, now, Cause: "");
-            foreach (var change in VoteBaseChange.ListForMember([], [only], directory, now, firstLists))
+            var historyRow = new MemberRow(MemberJson.Read(row.DecryptedText(2)), from, null, now, Cause: "");
+            foreach (var change in VoteBaseChange.ListForMember([], [historyRow], directory, now, firstLists))
                 if (known is null || change.From < known.From)
-                    byCell[only.Cell] = change;
+                    byCell[historyRow.Cell] = change;
         }
     }
 
     /// <summary>Ends the histories that the import began. SQL cannot change an encrypted record, so those pass through the program.</summary>
-    private async Task TakeOffListsAsync(
+    private async Task EndHistoriesAsync(
         ITransaction transaction,
         Import import,
         Instant now,
@@ -218,10 +218,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
     {
         if (!database.Cipher.IsOn)
         {
-            await transaction.WriteAsync([ImportStatements.TakeOffLists.With(import.Number, now, cause, importCause)]);
+            await transaction.WriteAsync([ImportStatements.EndHistories.With(import.Number, now, cause, importCause)]);
             return;
         }
-        var people = await transaction.ListAsync(ImportStatements.TakenOff.With(import.Number), row => row.Person(0));
+        var people = await transaction.ListAsync(ImportStatements.ReadPeopleToRemove.With(import.Number), row => row.Person(0));
         foreach (var block in people.Chunk(BlockSize))
         {
             var rows = new List<MemberRow>();
@@ -251,14 +251,14 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         OrganisationDirectory directory
     )
     {
-        var last = 0L;
+        var lastRowId = 0L;
         var conflicts = new Dictionary<int, LineRemarks>();
         var cells = new HashSet<OrganisationId>();
         await transaction.ReadAsync(
-            new Query(ImportStatements.LastMemberRow.With(), row => last = row.Long(0)),
+            new Query(ImportStatements.LastMemberRow.With(), row => lastRowId = row.Long(0)),
             new Query(ImportStatements.Cells.With(import.Number), row => cells.Add(row.Organisation(0)))
         );
-        if (last > import.Seen)
+        if (lastRowId > import.Seen)
         {
             await transaction.ReadAsync(
                 new Query(ImportStatements.ChangedSincePreview.With(import.Number), row =>
@@ -282,7 +282,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 }));
         }
         var dissolvedCells = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
-        var touched = await transaction.WriteAsync([
+        var affectedRows = await transaction.WriteAsync([
             .. conflicts.Select(pair =>
                 ImportStatements.MarkConflict.With(import.Number, pair.Key, Concealed.Text(ImportJson.Write(pair.Value)))
             ),
@@ -290,7 +290,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 ImportStatements.MarkCellConflict.With(import.Number, cell, Concealed.Text(ImportJson.Write(CellGone)))
             ),
         ]);
-        return touched.Sum();
+        return affectedRows.Sum();
     }
 
     /// <summary>
@@ -302,13 +302,13 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
     {
         var conflicts = 0;
         var loader = new FactLoader(transaction.ReadAsync, now);
-        var listed = new HashSet<(string Kind, string Number)>();
+        var numbersInList = new HashSet<(string Kind, string Number)>();
         await foreach (var block in BlocksAsync(transaction, ImportStatements.Lines, import))
         {
             var known = block.Where(row => !row.IsNew).Select(row => row.Person);
             var found = await people.FindAsync(known, import.AsOf, transaction.ReadAsync);
             var numbers = block.Select(row => HeldNumbers.KeyOf(row.Record)).OfType<string>();
-            var holders = await HeldNumbers.HoldersAsync(transaction.ReadAsync, HeldNumbers.OfMember, numbers);
+            var holders = await HeldNumbers.HoldersAsync(transaction.ReadAsync, HeldNumbers.MemberKind, numbers);
             var cards = block.Select(row => row.Card).OfType<string>();
             var cardHolders = await HeldNumbers.HoldersAsync(transaction.ReadAsync, RecordKinds.Card, cards);
             var calls = new List<Call>();
@@ -323,7 +323,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 }
                 else if (row.IsNew)
                 {
-                    calls.AddRange(HeldNumbers.Following(null, row.Record));
+                    calls.AddRange(HeldNumbers.BuildMemberChangeCalls(null, row.Record));
                 }
             }
             await transaction.WriteAsync(calls);
@@ -339,7 +339,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
             var history = found?.History ?? [];
             ImmutableArray<MemberRow> added = found is null
                 ? [new(row.Record, import.AsOf, null, now, Cause: "")]
-                : FollowedHistory.Follow(history, found.Known.Record, row.Record, import.AsOf, now, cause: "");
+                : FollowedHistory.ApplyFrom(history, found.Known.Record, row.Record, import.AsOf, now, cause: "");
             var fault = found is null
                 ? rules.FaultsOf(null, row.Record).FirstOrDefault()
                 : MemberHistory.FaultOf(history, added, rules, now);
@@ -351,26 +351,26 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
             var key = HeldNumbers.KeyOf(after)!;
             var mayBeHeld = holders.Contains(key) || key != HeldNumbers.KeyOf(row.Record);
             var isTaken = mayBeHeld && await loader.TakesUsedNumberAsync(history, added);
-            return isTaken || !listed.Add((HeldNumbers.OfMember, key)) ? NumberTaken : null;
+            return isTaken || !numbersInList.Add((HeldNumbers.MemberKind, key)) ? NumberTaken : null;
         }
 
         LineRemarks? RefusalOfCard(WrittenLine row, ILookup<string, PersonId> holders) =>
             row.Card is { } card
             && !holders[card].Contains(row.Person)
-            && (holders.Contains(card) || !listed.Add((RecordKinds.Card, card)))
+            && (holders.Contains(card) || !numbersInList.Add((RecordKinds.Card, card)))
                 ? CardTaken
                 : null;
     }
 
-    private static async Task FollowCardsAsync(
+    private static async Task UpdateCardNumbersAsync(
         ITransaction transaction,
         Import import,
-        Func<IReadOnlyCollection<PersonId>, IEnumerable<Call>> following
+        Func<IReadOnlyCollection<PersonId>, IEnumerable<Call>> buildCalls
     )
     {
-        var holders = await transaction.ListAsync(ImportStatements.WithCards.With(import.Number), row => row.Person(0));
+        var holders = await transaction.ListAsync(ImportStatements.ReadCardHolders.With(import.Number), row => row.Person(0));
         foreach (var block in holders.Chunk(ManyStatement.MaxKeys))
-            await transaction.WriteAsync([.. following(block)]);
+            await transaction.WriteAsync([.. buildCalls(block)]);
     }
 
     private async IAsyncEnumerable<(WrittenLine Row, FoundInRegister Found)> ChangesAsync(
@@ -435,7 +435,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 MemberJson.Read(row.DecryptedText(2)),
                 row.TextOrNull(3),
                 LineRemarks.Read(row.DecryptedTextOrNull(4)),
-                row.TextOrNull(5) is { } card ? RegisterPeople.NumberOf(card) : null,
+                row.TextOrNull(5) is { } card ? RegisterPeople.CardNumberOf(card) : null,
                 IsNew: row.IsNull(6)
             );
     }

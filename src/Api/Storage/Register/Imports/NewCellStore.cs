@@ -13,7 +13,7 @@ public static class NewCellStore
     /// Checks whether the new cells still fit into the tree. The preview's lines refer to them by id, so the preview is
     /// invalid if they do not.
     /// </summary>
-    public static bool StillFit(Import import, OrganisationDirectory directory, DateOnly today)
+    public static bool CanStillCreate(Import import, OrganisationDirectory directory, DateOnly today)
     {
         var cells = CellsOf(import);
         if (cells.IsEmpty)
@@ -36,7 +36,7 @@ public static class NewCellStore
     ) => WriteAsync(transaction, [.. CellsOf(import)], directory);
 
     /// <summary>Removes the cells that are empty again, and that nothing has used. Returns the tree; null if it is unchanged.</summary>
-    public static async Task<OrganisationDirectory?> TakeBackAsync(
+    public static async Task<OrganisationDirectory?> UndoAsync(
         ITransaction transaction,
         Import import,
         OrganisationDirectory directory
@@ -48,7 +48,7 @@ public static class NewCellStore
         var unused = CellsOf(import).Where(cell => !used.Contains(cell.Id)).Select(cell => directory.Get(cell.Id));
         return await WriteAsync(
             transaction,
-            [.. unused.Select(cell => OrganisationImportStore.Removed(cell, import))],
+            [.. unused.Select(cell => OrganisationImportStore.AsRemoved(cell, import))],
             directory
         );
     }

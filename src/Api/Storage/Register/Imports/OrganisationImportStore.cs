@@ -14,13 +14,13 @@ public static class OrganisationImportStore
         "Sổ đã thay đổi sau khi xem trước.",
         "The register has changed since the preview."
     );
-    private static readonly Statement Listed = new(
+    private static readonly Statement ReadListed = new(
         "select number, sheet, row, state, line, told from import_rows where import = $1:int and state in ('new', 'changed', 'same') order by number"
     );
     private static readonly Statement SetWritten = new(
         "update import_rows set organisation = $3:int, record = $4:text where import = $1:int and number = $2:int"
     );
-    private static readonly Statement Written = new(
+    private static readonly Statement ReadWritten = new(
         "select number, state, organisation, record from import_rows where import = $1:int and state in ('new', 'changed') order by number"
     );
     private static readonly Statement Keep = new(
@@ -48,7 +48,7 @@ public static class OrganisationImportStore
             string State,
             ListedOrganisation Line,
             LineRemarks Remarks
-        )>(Listed.With(import.Number), row =>
+        )>(ReadListed.With(import.Number), row =>
             (
                 row.Int(0),
                 new(row.Text(1), row.Int(2)),
@@ -58,7 +58,7 @@ public static class OrganisationImportStore
             )
         );
         // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
-        var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).All();
+        var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).MatchAll();
         var hasConflict = rows.Zip(matched)
             .Select(pair =>
                 pair.Second.State.Id() != pair.First.State
@@ -93,23 +93,23 @@ public static class OrganisationImportStore
         }
         var written = hasConflict.Zip(rows).Count(pair => !pair.First && pair.Second.State is ("new" or "changed"));
         await transaction.WriteAsync(calls);
-        return new(new(written, hasConflict.Count(isConflict => isConflict), []), With(directory, after.Values));
+        return new(new(written, hasConflict.Count(isConflict => isConflict), []), WithOrganisations(directory, after.Values));
     }
 
     /// <summary>A line also conflicts if its parent is new and cannot be written.</summary>
     private static void SpreadConflictsDown(ImmutableArray<MatchedOrganisation> matched, bool[] hasConflict)
     {
         var blockedParents = new HashSet<OrganisationId>();
-        for (var more = true; more; )
+        for (var foundMore = true; foundMore; )
         {
-            more = false;
+            foundMore = false;
             for (var index = 0; index < hasConflict.Length; index++)
             {
                 if (matched[index] is not { State: RowState.New or RowState.Changed, Organisation: { } organisation })
                     continue;
                 hasConflict[index] |= organisation.Parents[^1].Value is { } parent && blockedParents.Contains(parent);
                 if (hasConflict[index] && matched[index].State == RowState.New)
-                    more |= blockedParents.Add(organisation.Id);
+                    foundMore |= blockedParents.Add(organisation.Id);
             }
         }
     }
@@ -121,7 +121,7 @@ public static class OrganisationImportStore
     )
     {
         var used = await UsedSinceAsync(transaction, import, directory);
-        var rows = await transaction.ListAsync(Written.With(import.Number), row =>
+        var rows = await transaction.ListAsync(ReadWritten.With(import.Number), row =>
             (
                 Number: row.Int(0),
                 IsNew: row.Text(1) == "new",
@@ -143,7 +143,7 @@ public static class OrganisationImportStore
                 continue;
             }
             after[id] = isNew
-                ? Removed(organisation, import)
+                ? AsRemoved(organisation, import)
                 : previous! with
                 {
                     FormerNames = organisation.FormerNames,
@@ -152,7 +152,7 @@ public static class OrganisationImportStore
             undoneCount++;
         }
         await transaction.WriteAsync(calls);
-        return new(import.Outcome!.AfterUndo(undoneCount, keptNames), With(directory, after.Values));
+        return new(import.Outcome!.AfterUndo(undoneCount, keptNames), WithOrganisations(directory, after.Values));
     }
 
     /// <summary>The organisations that an undo must keep, with their ancestors.</summary>
@@ -168,13 +168,13 @@ public static class OrganisationImportStore
     }
 
     /// <summary>The organisation as if it had never existed. It frees its code, so the list can be imported again.</summary>
-    internal static Organisation Removed(Organisation organisation, Import import) =>
+    internal static Organisation AsRemoved(Organisation organisation, Import import) =>
         organisation with
         {
             Dissolved = organisation.Founded.AddDays(-1),
             Code = $"{organisation.Code} (đợt {import.Number})",
         };
 
-    private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
+    private static OrganisationDirectory WithOrganisations(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
 }

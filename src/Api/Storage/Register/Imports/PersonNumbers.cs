@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Register.Imports;
 /// Finds people by their numbers without storing the numbers. It uses the first 64 bits of an HMAC-SHA-256. The key is Register:NumberKey,
 /// or else one that is made at first use and kept in the settings.
 /// </summary>
-public sealed class PersonNumbers(SettingStore settings, string? configured)
+public sealed class PersonNumbers(SettingStore settings, string? configuredKey)
 {
     internal const string Setting = "number-key";
 
@@ -19,14 +19,14 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
 
     /// <summary>Loads the key. Call this before hashing the first number.</summary>
     public async Task LoadAsync(CancellationToken cancel = default) =>
-        key ??= configured is { Length: > 0 } secret
+        key ??= configuredKey is { Length: > 0 } secret
             ? SHA256.HashData(Encoding.UTF8.GetBytes(secret))
             : await settings.GetOrAddKeyAsync(Setting, cancel);
 
     /// <summary>Hashes a personal number. Returns 0 if there is none.</summary>
-    public long Personal(string? number) => Get('p', number);
+    public long HashPersonalNumber(string? number) => KeyedHash('p', number);
 
-    public long Card(string? number) => Get('c', number);
+    public long HashCardNumber(string? number) => KeyedHash('c', number);
 
     /// <summary>Returns the keys by which a person is matched.</summary>
     public static PersonKeys Keys(string name, KnownDay? born, string? memberNumber, long personal, long card) =>
@@ -39,7 +39,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
             born
         );
 
-    private long Get(char kind, string? number)
+    private long KeyedHash(char kind, string? number)
     {
         if (string.IsNullOrWhiteSpace(number))
             return 0;

@@ -80,7 +80,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 rows.Add((MemberJson.Read(row), row.Long(6)));
             }
             void AddCard(Row row) =>
-                cards[row.Person(0)] = (NumberOf(row.Text(1)), row.LongOrNull(2) ?? 0, row.LongOrNull(3) ?? 0);
+                cards[row.Person(0)] = (CardNumberOf(row.Text(1)), row.LongOrNull(2) ?? 0, row.LongOrNull(3) ?? 0);
             await read([
                 new(Histories.With(ids), AddHistoryRow),
                 new(CardsOf.With(ids), AddCard),
@@ -111,12 +111,12 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         HeldNumbers.HoldersAsync(database.Reader(cancel), RecordKinds.Card, numbers);
 
     /// <summary>Reads the card's number from the JSON of its record.</summary>
-    public static string? NumberOf(string data) =>
+    public static string? CardNumberOf(string data) =>
         JsonElement.Parse(data) is var card && card.TryGetProperty("number", out var number)
             ? number.GetString()
             : null;
 
-    public static string CardOf(string? number) => JsonSerializer.Serialize(new CardData(number), CaseJson.Options);
+    public static string CardJsonOf(string? number) => JsonSerializer.Serialize(new CardData(number), CaseJson.Options);
 
     private sealed record CardData(string? Number);
 }

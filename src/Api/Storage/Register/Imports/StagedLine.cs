@@ -38,7 +38,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
         ("voting_from", Day, line => line.Record?.VotingFrom),
         ("valid_from", Day, line => line.ValidFrom),
         ("email", Str, line => line.Email),
-        ("record", Str, line => line.Record is null ? null : MemberJson.Stored(line.Record)),
+        ("record", Str, line => line.Record is null ? null : MemberJson.ToConcealed(line.Record)),
         ("card", Str, line => line.Card),
         ("personal_key", Long, line => line.PersonalKey is 0 ? null : line.PersonalKey),
         ("card_key", Long, line => line.CardKey is 0 ? null : line.CardKey),
@@ -68,7 +68,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public long CardKey { get; init; }
 
     /// <summary>Whether the file's line may have a column that the office named itself. A line in conflict has no record yet.</summary>
-    internal bool HasOwnDetails => Line?.Contains(MemberDetails.OwnPrefix, StringComparison.Ordinal) == true;
+    internal bool HasCustomColumns => Line?.Contains(MemberDetails.CustomPrefix, StringComparison.Ordinal) == true;
 
     /// <summary>Returns a block of lines as a table, to be written at once.</summary>
     internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines, DataCipher cipher) =>
@@ -77,10 +77,10 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
             ["import", .. Columns.Select(column => column.Name)],
             [Int, .. Columns.Select(column => column.Type)],
             lines.Select(line =>
-                (object?[])[import, .. Columns.Select(column => Concealed.Stored(column.Value(line), cipher))]
+                (object?[])[import, .. Columns.Select(column => Concealed.ToStoredValue(column.Value(line), cipher))]
             )
         );
 
     /// <summary>Returns the call that replaces the stored line.</summary>
-    public Call Replacing(int import) => Replace.With([import, .. Columns.Select(column => column.Value(this))]);
+    public Call BuildReplaceCall(int import) => Replace.With([import, .. Columns.Select(column => column.Value(this))]);
 }

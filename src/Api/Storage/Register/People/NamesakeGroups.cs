@@ -9,12 +9,12 @@ namespace Procedures.Api.Storage.Register.People;
 /// apart without another database query.
 /// </summary>
 /// <param name="groups">a group of one says that this person has no namesake</param>
-/// <param name="others">the groups to search for anybody who is in none of these</param>
-public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, NamesakeGroups? others = null)
+/// <param name="fallback">the groups to search for anybody who is in none of these</param>
+public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, NamesakeGroups? fallback = null)
 {
     public static readonly NamesakeGroups None = new([]);
 
-    private static readonly Statement InCells = new(
+    private static readonly Statement ReadSameNameInCell = new(
         $"""
         {PersonSummary.Select}
         where (unit_path, search) in
@@ -40,13 +40,13 @@ public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, Namesake
     public PersonSummary[] ListWith(PersonId person) =>
         byPerson.GetValueOrDefault(person) switch
         {
-            null => others?.ListWith(person) ?? [],
+            null => fallback?.ListWith(person) ?? [],
             [_] => [],
             var group => group,
         };
 
-    internal static Query Reading(List<PersonSummary> people) =>
-        new(InCells.With(), row => people.Add(PersonSummary.From(row)));
+    internal static Query BuildReadQuery(List<PersonSummary> people) =>
+        new(ReadSameNameInCell.With(), row => people.Add(PersonSummary.From(row)));
 
     internal static NamesakeGroups ByCell(IEnumerable<PersonSummary> people) =>
         new(
@@ -58,7 +58,7 @@ public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, Namesake
         );
 
     /// <summary>Returns the calls that make all hosts read the groups again, if this change concerns one.</summary>
-    internal static IEnumerable<Call> Following(MemberRecord? before, MemberRecord after)
+    internal static IEnumerable<Call> BuildInvalidateCalls(MemberRecord? before, MemberRecord after)
     {
         if (before is not null && DetailsOf(before) == DetailsOf(after))
             return [];

@@ -25,7 +25,7 @@ public sealed record PersonSummary(PersonId Id, string Name, string State, Organ
     }
 
     /// <summary>Everybody who has one of the names, whatever its accents and case.</summary>
-    public static async Task<List<PersonSummary>> NamedAsync(IDatabase database, IEnumerable<string> names)
+    public static async Task<List<PersonSummary>> FindByNamesAsync(IDatabase database, IEnumerable<string> names)
     {
         var found = new List<PersonSummary>();
         foreach (

@@ -48,7 +48,7 @@ public sealed class DigestStore(IDatabase database)
         )} order by d.case_id, d.deadline
         """
     );
-    private static readonly Statement ReadOwn = new(
+    private static readonly Statement ReadOfAssignee = new(
         $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2:int and o.box in ('mine', 'queue')) order by d.case_id, d.deadline"
     );
     private static readonly Statement ReadParked = new(
@@ -133,7 +133,7 @@ public sealed class DigestStore(IDatabase database)
     }
 
     /// <summary>Returns the deadlines of a person's own work, in any unit.</summary>
-    public async Task<List<OpenItem>> OwnItemsAsync(
+    public async Task<List<OpenItem>> ItemsOfAssigneeAsync(
         PersonId person,
         DateOnly until,
         ReferenceData referenceData,
@@ -142,7 +142,7 @@ public sealed class DigestStore(IDatabase database)
     )
     {
         var collector = new ItemCollector(referenceData, today);
-        await database.ReadAsync(cancel, new Query(ReadOwn.With(until, person), collector.Add));
+        await database.ReadAsync(cancel, new Query(ReadOfAssignee.With(until, person), collector.Add));
         return collector.Found;
     }
 
@@ -200,7 +200,7 @@ public sealed class DigestStore(IDatabase database)
         database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
     /// <summary>Records what was emailed to a person about a deadline.</summary>
-    internal static Call RememberMailed(PersonId person, ReportedDeadline line) =>
+    internal static Call BuildRememberMailedCall(PersonId person, ReportedDeadline line) =>
         InsertLine.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
     private static (PersonId Person, ReportedDeadline Line) ReadLine(Row row) =>
@@ -254,12 +254,12 @@ public sealed class DigestStore(IDatabase database)
             {
                 Subject = row.RevealedPersonOrNull(19),
             };
-            var of = row.Text(2);
+            var stepOrSpan = row.Text(2);
             var due = row.Day(5);
-            var (isWork, every) = ScheduleOf(summary.DefinitionVersion, of, due);
+            var (isWork, repeatDays) = ScheduleOf(summary.DefinitionVersion, stepOrSpan, due);
             if (!isWork || !referenceData.InUse.IsInUse(row.Text(17), summary.Organisation, today))
                 return;
-            var secret = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
+            var isRestricted = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
             Found.Add(
                 new OpenItem(
                     new DigestItem(
@@ -269,18 +269,18 @@ public sealed class DigestStore(IDatabase database)
                         IsParked: false,
                         row.Flag(4),
                         due,
-                        secret,
+                        isRestricted,
                         row.Text(12),
                         place is { } at ? [at] : [summary.Organisation],
                         person is { } assignee ? [assignee] : [],
                         referenceData.CalendarOf(summary.Organisation, today),
-                        every
+                        repeatDays
                     )
                     {
                         ComesRound = !row.Flag(4) && row.TextOrNull(16) is not null,
                     },
                     summary,
-                    of,
+                    stepOrSpan,
                     row.Flag(7) ? null : row.IntOrNull(6)
                 )
             );
@@ -306,7 +306,7 @@ public sealed class DigestStore(IDatabase database)
                         [],
                         [],
                         referenceData.CalendarOf(summary.Organisation, today),
-                        Every([], today)
+                        RepeatDaysOf([], today)
                     ),
                     summary,
                     "",
@@ -319,26 +319,26 @@ public sealed class DigestStore(IDatabase database)
         /// Returns whether a deadline is somebody's work, and how often its reminder schedule repeats it. A span that
         /// only monitors, or that expires automatically, is nobody's work.
         /// </summary>
-        private (bool IsWork, int Every) ScheduleOf(string version, string of, DateOnly due)
+        private (bool IsWork, int Every) ScheduleOf(string version, string stepOrSpan, DateOnly due)
         {
-            if (schedules.TryGetValue((version, of), out var known))
-                return known;
+            if (schedules.TryGetValue((version, stepOrSpan), out var cached))
+                return cached;
             var definition = referenceData.Definitions.Find(version);
-            var span = definition?.Spans.FirstOrDefault(candidate => candidate.Id == of);
-            var ofStep = (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline;
+            var span = definition?.Spans.FirstOrDefault(candidate => candidate.Id == stepOrSpan);
+            var stepDeadline = (definition?.Nodes.GetValueOrDefault(stepOrSpan) as HumanStep)?.Deadline;
             var rows = span is not null
-                ? span.Schedule ?? RowsOf(span.Ladder, due)
-                : ofStep?.Schedule ?? RowsOf(ofStep?.Ladder, due);
-            return schedules[(version, of)] = (span is not { ComesByItself: true }, Every(rows, due));
+                ? span.Schedule ?? RemindersOf(span.Ladder, due)
+                : stepDeadline?.Schedule ?? RemindersOf(stepDeadline?.Ladder, due);
+            return schedules[(version, stepOrSpan)] = (span is not { ComesByItself: true }, RepeatDaysOf(rows, due));
         }
 
-        private ImmutableArray<ScheduledReminder> RowsOf(string? scheduleRule, DateOnly on) =>
+        private ImmutableArray<ScheduledReminder> RemindersOf(string? scheduleRule, DateOnly on) =>
             scheduleRule is not null
             && referenceData.Rules.TryAt(scheduleRule, on, out var value, referenceData.Province)
                 ? value.Ladder.Rungs
                 : [];
 
-        private int Every(ImmutableArray<ScheduledReminder> rows, DateOnly on) =>
+        private int RepeatDaysOf(ImmutableArray<ScheduledReminder> rows, DateOnly on) =>
             rows.Select(reminder => reminder.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
                 ? repeat.Every.Amount
                 : referenceData.Rules.GetValue("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;

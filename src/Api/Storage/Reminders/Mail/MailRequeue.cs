@@ -23,10 +23,10 @@ public static class MailRequeue
     );
 
     /// <summary>Queues one failed email again. A restricted email is treated like one that does not exist.</summary>
-    public static Call One(long id, Instant now) => ById.With(now, id);
+    public static Call BuildCallForOne(long id, Instant now) => ById.With(now, id);
 
-    public static Call OrdinarySince(Instant since, Instant now) => Ordinary.With(now, since);
+    public static Call BuildCallForOrdinary(Instant since, Instant now) => Ordinary.With(now, since);
 
     /// <summary>Queues failed restricted emails again. They keep their addresses, so whoever resends them cannot redirect them.</summary>
-    public static Call RestrictedSince(Instant since, Instant now) => Restricted.With(now, since);
+    public static Call BuildCallForRestricted(Instant since, Instant now) => Restricted.With(now, since);
 }

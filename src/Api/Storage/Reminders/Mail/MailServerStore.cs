@@ -25,5 +25,5 @@ public sealed class MailServerStore(SettingStore settings)
 
     public Task SaveAsync(MailServerState state) => settings.SetAsync(Setting, JsonSerializer.Serialize(state));
 
-    public static Call Saving(MailServerState state) => SettingStore.Setting(Setting, JsonSerializer.Serialize(state));
+    public static Call BuildSaveCall(MailServerState state) => SettingStore.BuildSetCall(Setting, JsonSerializer.Serialize(state));
 }

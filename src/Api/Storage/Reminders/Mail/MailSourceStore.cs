@@ -46,7 +46,7 @@ public sealed class MailSourceStore(IDatabase database)
     )
     {
         var entries = new Dictionary<(CaseId, int), CaseEntry>();
-        var read = mails
+        var entryQueries = mails
             .Where(mail => mail.Case is not null && mail.Entry is not null)
             .Select(mail => (Case: mail.Case!.Value, Entry: mail.Entry!.Value))
             .Distinct()
@@ -56,7 +56,7 @@ public sealed class MailSourceStore(IDatabase database)
         var cases = await StoredCases.ReadAsync(
             database.Reader(cancel),
             mails.Select(mail => mail.Case).OfType<CaseId>(),
-            [.. read]
+            [.. entryQueries]
         );
         var openSteps = new Dictionary<CaseId, List<WaitingStep>>();
         foreach (var invitation in mails.Where(mail => mail.Kind == MailKinds.Invitation).DistinctBy(mail => mail.Case))
@@ -66,7 +66,7 @@ public sealed class MailSourceStore(IDatabase database)
             mail => mail.Id,
             mail => new MailSource(
                 mail.Case is { } id ? cases.GetValueOrDefault(id) : null,
-                mail is { Case: { } of, Entry: { } number } ? entries.GetValueOrDefault((of, number)) : null
+                mail is { Case: { } caseId, Entry: { } number } ? entries.GetValueOrDefault((caseId, number)) : null
             )
             {
                 OpenSteps = mail.Case is { } meeting ? openSteps.GetValueOrDefault(meeting, []) : [],

@@ -64,7 +64,7 @@ internal static class ReminderKey
     }
 
     /// <summary>Returns a SQL pattern that matches all reminders, to anybody, about one due date of a deadline.</summary>
-    public static string Any(CaseId @case, int deadline, DateOnly due) =>
+    public static string PatternForDeadline(CaseId @case, int deadline, DateOnly due) =>
         string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/%/{due:yyyyMMdd}/%");
 }
 

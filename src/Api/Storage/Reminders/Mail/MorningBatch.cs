@@ -35,5 +35,5 @@ public sealed record WrittenMail(
     IReadOnlyList<long> Included
 )
 {
-    public Confidentiality Class => Content is RestrictedMail ? NeedToKnow.From : Confidentiality.B;
+    public Confidentiality Class => Content is RestrictedMail ? NeedToKnow.LowestRestrictedClass : Confidentiality.B;
 }

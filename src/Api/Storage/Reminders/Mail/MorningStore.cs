@@ -21,7 +21,7 @@ public sealed class MorningStore(
     Quarantine quarantine
 )
 {
-    private const int MaxOwnWork = 500;
+    private const int MaxTasks = 500;
     private const int SourcesAtOnce = 500;
 
     // people who can be contacted and can open the email's links
@@ -44,21 +44,21 @@ public sealed class MorningStore(
         """;
 
     // work that the calendar opened for a period and that nobody has touched yet
-    private const string ComesRound = $"(c.period is not null and w.opened_at = c.opened_at and not {WasGained})";
-    private const string Work =
+    private const string IsUntouchedRecurring = $"(c.period is not null and w.opened_at = c.opened_at and not {WasGained})";
+    private const string FromAssignedWork =
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
     private const string ListedColumns = "a.case_id, c.definition_version, a.item, w.step, w.due, w.statutory";
     private const string Unsent = "state = 'queued' and kind in ('morning', 'brief', 'restricted')";
 
     private static readonly Statement ReadUnmailed = new(
-        $"select {ListedColumns}, a.person, a.organisation {Work} and not {ComesRound} and not {WasMailed}"
+        $"select {ListedColumns}, a.person, a.organisation {FromAssignedWork} and not {IsUntouchedRecurring} and not {WasMailed}"
     );
-    private static readonly Statement ReadOwn = new(
+    private static readonly Statement ReadTasksOfPerson = new(
         $"""
         select {ListedColumns}, w.returned, w.class, case when {WasMailed} then 1 else 0 end,
-            case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end, w.sheet_group
-        {Work} and a.person = $1:int order by w.opened_at
+            case when w.version = 1 then w.opened_at end, case when {IsUntouchedRecurring} then 1 else 0 end, w.sheet_group
+        {FromAssignedWork} and a.person = $1:int order by w.opened_at
         """
     );
 
@@ -139,29 +139,29 @@ public sealed class MorningStore(
     }
 
     /// <summary>The people who have gained or lost a task, and have not been notified.</summary>
-    public async Task<HashSet<PersonId>> WithMovedWorkAsync(CancellationToken cancel = default) =>
+    public async Task<HashSet<PersonId>> PeopleWithMovedWorkAsync(CancellationToken cancel = default) =>
         [.. await database.ListAsync(MovedWorkStore.ReadPeople.With(), row => row.Person(0), cancel)];
 
     /// <summary>A person's open work, the most urgent first; restricted work is marked and never named.</summary>
     public async Task<List<OwnWork>> TasksOfAsync(PersonId person, CancellationToken cancel = default)
     {
         var rows = await database.ListAsync(
-            ReadOwn.With(person),
-            row => (Listed: ListedOf(row), Work: OwnOf(row)),
+            ReadTasksOfPerson.With(person),
+            row => (Listed: ListedOf(row), Work: TaskOf(row)),
             cancel
         );
         var limits = await LimitsAsync(rows.Select(row => row.Listed), cancel);
         var ordered =
             from row in rows
-            let ofRow = limits.Compute(row.Listed)
-            orderby ofRow.Binding?.Due ?? DateOnly.MaxValue
+            let taskLimits = limits.Compute(row.Listed)
+            orderby taskLimits.Binding?.Due ?? DateOnly.MaxValue
             select row.Work with
             {
-                Due = ofRow.Binding?.Due,
-                Limits = ofRow,
+                Due = taskLimits.Binding?.Due,
+                Limits = taskLimits,
             };
         // restricted work must not push ordinary work out
-        return [.. ordered.GroupBy(work => work.Restricted).SelectMany(group => group.Take(MaxOwnWork))];
+        return [.. ordered.GroupBy(work => work.Restricted).SelectMany(group => group.Take(MaxTasks))];
     }
 
     private Task<ListedLimits> LimitsAsync(IEnumerable<ListedWork> listed, CancellationToken cancel) =>
@@ -170,7 +170,7 @@ public sealed class MorningStore(
     internal static ListedWork ListedOf(Row row) =>
         new(row.Case(0), row.Text(1), row.Int(2), row.Text(3), row.DayOrNull(4), row.Flag(5));
 
-    private static OwnWork OwnOf(Row row) =>
+    private static OwnWork TaskOf(Row row) =>
         new(
             Case: row.Case(0),
             Item: row.Int(2),
@@ -203,9 +203,9 @@ public sealed class MorningStore(
     }
 
     /// <summary>Returns the reminders and notices in the emails of a range of keys, the latest email first.</summary>
-    public async Task<List<WaitingMail>> IncludedAsync(string fromKey, string beforeKey, int most) =>
+    public async Task<List<WaitingMail>> IncludedAsync(string fromKey, string beforeKey, int limit) =>
         await WithSourcesAsync(
-            await database.ListAsync(ReadIncluded.With(fromKey, beforeKey, most), Outbox.Read),
+            await database.ListAsync(ReadIncluded.With(fromKey, beforeKey, limit), Outbox.Read),
             default
         );
 
@@ -223,7 +223,7 @@ public sealed class MorningStore(
     }
 
     /// <summary>Returns those of these people who already have an email with one of three keys.</summary>
-    public async Task<HashSet<PersonId>> WrittenAsync(
+    public async Task<HashSet<PersonId>> PeopleWithEmailAsync(
         IEnumerable<PersonId> people,
         Func<PersonId, string[]> keys,
         CancellationToken cancel = default
@@ -296,11 +296,11 @@ public sealed class MorningStore(
                 yield return Gather.With(id, mail.Key);
         }
         foreach (var work in batch.Moves)
-            yield return MovedWorkStore.Dropping(person, work);
+            yield return MovedWorkStore.BuildDropCall(person, work);
         foreach (var message in batch.Messages)
             yield return message;
         foreach (var line in batch.Lines)
-            yield return DigestStore.RememberMailed(person, line);
+            yield return DigestStore.BuildRememberMailedCall(person, line);
         foreach (var (id, reason) in batch.Postponed)
             yield return Postpone.With(id, reason);
         foreach (var (id, reason) in batch.Dropped)

@@ -30,9 +30,9 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
         w.state = 'open' and case when a.box in ('mine', 'queue') then not m.had else m.had and w.{ByClass.Unrestricted} end
         """;
     private const string Tasks = "work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item";
-    private const string OfRow = "a.case_id = m.case_id and a.item = m.item and a.person = m.person";
+    private const string MatchesMove = "a.case_id = m.case_id and a.item = m.item and a.person = m.person";
 
-    private static readonly Statement Note = new(
+    private static readonly Statement InsertMove = new(
         """
         insert into moved_work (person, case_id, item, had, entry, moved_at) values ($1:int, $2:case, $3:int, $4:flag, $5:int, $6:long)
         on conflict (person, case_id, item) do update set entry = $5, moved_at = $6
@@ -50,20 +50,20 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
     private static readonly Statement ReadOfPerson = new(
         $"""
         select a.case_id, c.definition_version, a.item, w.step, w.due, w.statutory, m.entry, m.had, w.class, a.role, a.organisation, a.how
-        from {Tasks} join moved_work m on {OfRow} join {CaseRows.ForViewer} c on c.id = a.case_id
+        from {Tasks} join moved_work m on {MatchesMove} join {CaseRows.ForViewer} c on c.id = a.case_id
         where m.person = $1:int and c.status = 'running' and {IsNews} order by a.case_id, a.item
         """
     );
 
     internal static readonly Statement ReadPeople = new("select distinct person from moved_work");
     internal static readonly Statement ForgetOutdated = new(
-        $"delete from moved_work as m where not exists (select 1 from {Tasks} where {OfRow} and {IsNews})"
+        $"delete from moved_work as m where not exists (select 1 from {Tasks} where {MatchesMove} and {IsNews})"
     );
 
     /// <summary>
     /// Returns the calls that record a move, to write with its entry. The person who moved the task is not notified.
     /// </summary>
-    internal static IEnumerable<Call> Noting(
+    internal static IEnumerable<Call> BuildRecordCalls(
         CaseId @case,
         int item,
         CaseEntry entry,
@@ -71,15 +71,15 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
         IEnumerable<PersonId> lostBy
     )
     {
-        return gainedBy.Select(person => Of(person, had: false)).Concat(lostBy.Select(person => Of(person, had: true)));
+        return gainedBy.Select(person => CallFor(person, had: false)).Concat(lostBy.Select(person => CallFor(person, had: true)));
 
-        Call Of(PersonId person, bool had) =>
+        Call CallFor(PersonId person, bool had) =>
             person == entry.Person
                 ? Drop.With(person, @case, item, entry.Number)
-                : Note.With(person, @case, item, had, entry.Number, entry.At);
+                : InsertMove.With(person, @case, item, had, entry.Number, entry.At);
     }
 
-    internal static Call Dropping(PersonId person, MovedWork work) =>
+    internal static Call BuildDropCall(PersonId person, MovedWork work) =>
         Drop.With(person, work.Case, work.Item, work.Entry);
 
     /// <summary>Returns the time of each person's last move, without the moves that wait for the morning.</summary>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Reminders.Mail;
 public static class NewAddresses
 {
     /// <summary>The note on an email that has waited for its address.</summary>
-    public const string HasWaited = "Đã bổ sung địa chỉ thư";
+    public const string WaitedForAddressNote = "Đã bổ sung địa chỉ thư";
 
     /// <summary>
     /// Follow-ups, campaign emails and notices that have waited for an address longer than this are not sent.
@@ -37,7 +37,7 @@ public static class NewAddresses
         """;
 
     // Reminders are not sent late, because the next morning email lists all open work.
-    private static readonly Statement Address = new(
+    private static readonly Statement FillAddresses = new(
         $"""
         update outbox set address = {PresentAddress}, reason = '{MailReasons.NoAddress}', state = case
             when {ByClass.NeedToKnow} then 'outdated'
@@ -70,17 +70,17 @@ public static class NewAddresses
     internal static async Task UpdateOutboxAsync(ITransaction transaction, CaseClock clock)
     {
         var since = clock.Now + TimeSpan.FromDays(-RecentDays);
-        var addressed = await transaction.ListAsync(Address.With(since), row =>
+        var addressed = await transaction.ListAsync(FillAddresses.With(since), row =>
             (Id: row.Long(0), Kind: row.Text(1), State: row.Text(2))
         );
         List<Call> calls = [DropPasswords.With()];
         foreach (var mail in addressed)
         {
             if (mail.State == "queued")
-                calls.Add(SendNow.With(mail.Id, clock.Now, clock.Real, HasWaited));
+                calls.Add(SendNow.With(mail.Id, clock.Now, clock.Real, WaitedForAddressNote));
             // the next run of the health checks writes a new email about those that are still bad
             if (mail.Kind == MailKinds.Health)
-                calls.AddRange(FreeKey.With(mail.Id), ReportedChecks.Saving([]));
+                calls.AddRange(FreeKey.With(mail.Id), ReportedChecks.BuildSaveCall([]));
         }
         await transaction.WriteAsync(calls);
     }

@@ -29,7 +29,7 @@ public sealed record OutboxMail(
     string? LastAnswer
 )
 {
-    public bool HasWaitedForAddress => LastAnswer == NewAddresses.HasWaited;
+    public bool HasWaitedForAddress => LastAnswer == NewAddresses.WaitedForAddressNote;
 
     /// <summary>When its first claim ends.</summary>
     internal Instant ClaimedUntil { get; init; }
@@ -68,7 +68,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
 
     // No email is postponed for so long. One that is due later was written before the clock was set back.
-    private const long MaxWait = 65 * 60_000;
+    private const long MaxWaitMilliseconds = 65 * 60_000;
 
     // Emails that somebody is waiting for are sent first, and summaries last.
     private const string Urgency = $"""
@@ -127,7 +127,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
             select id from outbox
             where (state = 'queued' and due_at between {-long.MaxValue} and $1:long
-                    or state = 'queued' and due_at between $1 + {MaxWait} + 1 and {long.MaxValue})
+                    or state = 'queued' and due_at between $1 + {MaxWaitMilliseconds} + 1 and {long.MaxValue})
                 and (kind = '{MailKinds.Message}') = $4:flag
             order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
         returning {Columns}, {Urgency}, {IsForDisabledAccount}
@@ -141,17 +141,17 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     /// The try is counted before it is made, so an email that crashes hosts is not tried for ever.
     /// An email about the work of an account that has been disabled since is dropped.
     /// </summary>
-    /// <param name="messages">short messages, not emails</param>
+    /// <param name="shortMessages">short messages, not emails</param>
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(
         int limit,
-        bool messages = false,
+        bool shortMessages = false,
         CancellationToken cancel = default
     )
     {
         var now = Now;
         var until = now + Lease.Length;
         var mails = await database.WriteReturningAsync(
-            claim.With(now, until, limit, messages),
+            claim.With(now, until, limit, shortMessages),
             row => (Mail: Read(row) with { ClaimedUntil = until }, Urgency: row.Int(15), IsDropped: row.Int(16) == 1),
             cancel
         );
@@ -165,7 +165,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
 
         // to the sender, an empty answer means that nothing more is due
         return dropped.Length > 0 && !kept.Any()
-            ? await ClaimAsync(limit, messages, cancel)
+            ? await ClaimAsync(limit, shortMessages, cancel)
             : [.. kept.Select(claimed => claimed.Mail)];
     }
 
@@ -180,53 +180,53 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         );
 
     /// <summary>Records that the server has accepted the email.</summary>
-    public Task AcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
+    public Task MarkAcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
     {
         StorageMetrics.MailSent();
         return database.WriteAsync([Accepted.With(id, messageId, Truncate(answer), Now)], cancel);
     }
 
     /// <summary>Postpones the email to a later try.</summary>
-    /// <param name="counts">false if the delay has nothing to do with this email itself, so no try is counted</param>
+    /// <param name="countsAsTry">false if the delay has nothing to do with this email itself, so no try is counted</param>
     public Task RetryAsync(
         long id,
         string messageId,
         string answer,
         Instant nextAt,
-        bool counts = true,
+        bool countsAsTry = true,
         CancellationToken cancel = default
     )
     {
-        if (counts)
+        if (countsAsTry)
             StorageMetrics.MailPostponed();
-        return database.WriteAsync([Retry.With(id, messageId, Truncate(answer), nextAt, counts ? 0 : 1)], cancel);
+        return database.WriteAsync([Retry.With(id, messageId, Truncate(answer), nextAt, countsAsTry ? 0 : 1)], cancel);
     }
 
     /// <summary>Ends a lease, and releases its emails that were not offered to the server. No try is counted.</summary>
-    /// <param name="why">the answer to store for emails that have none yet</param>
-    public async Task ReleaseAsync(IEnumerable<OutboxMail> mails, Lease<long> lease, string? why)
+    /// <param name="answer">the answer to store for emails that have none yet</param>
+    public async Task ReleaseAsync(IEnumerable<OutboxMail> mails, Lease<long> lease, string? answer)
     {
         await lease.DisposeAsync();
         var now = Now;
         var stillClaimed = mails.Where(mail => lease.HasKept(mail.Id));
         await database.WriteAsync([
-            .. stillClaimed.Select(mail => Release.With(mail.Id, now, Truncate(why), lease.Until)),
+            .. stillClaimed.Select(mail => Release.With(mail.Id, now, Truncate(answer), lease.Until)),
         ]);
     }
 
     /// <summary>Records that the server has rejected the email permanently.</summary>
-    public Task BouncedAsync(long id, string answer, CancellationToken cancel = default)
+    public Task MarkBouncedAsync(long id, string answer, CancellationToken cancel = default)
     {
         StorageMetrics.MailFailed();
         return database.WriteAsync([End.With(id, OutboxRow.Bounced, Truncate(answer))], cancel);
     }
 
     /// <summary>Records that the email's content is out of date, so it is not sent.</summary>
-    public Task OutdatedAsync(long id, CancellationToken cancel = default) =>
+    public Task MarkOutdatedAsync(long id, CancellationToken cancel = default) =>
         database.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
 
     /// <summary>Gives up on an email that has been tried long enough.</summary>
-    public Task GivenUpAsync(long id, string answer, CancellationToken cancel = default)
+    public Task GiveUpAsync(long id, string answer, CancellationToken cancel = default)
     {
         StorageMetrics.MailFailed();
         return database.WriteAsync([End.With(id, OutboxRow.GivenUp, Truncate(answer))], cancel);
@@ -239,7 +239,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     /// <summary>
     /// Returns the call that queues an email about no case, for the commit of the action that causes it.
     /// </summary>
-    public Call Queuing(string key, string kind, PersonId person, string name, MailModel content, Instant queuedAt) =>
+    public Call BuildQueueCall(string key, string kind, PersonId person, string name, MailModel content, Instant queuedAt) =>
         Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(content), queuedAt, Now);
 
     /// <summary>Queues an email that no step causes (a digest). The same key is queued only once.</summary>
@@ -273,7 +273,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         await using var db = database.Open();
         // only the number of a case is read, and only for an email that is listed
         var cases = db.CasesVisibleTo(ReadScope.ForSystem);
-        var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsSystem);
+        var rows = db.Outbox.Where(row => row.Class < NeedToKnow.LowestRestrictedClass || scope.IsSystem);
         if (state is not null)
             rows = rows.Where(row => row.State == state);
         if (search?.Kind is { } kind)
@@ -291,7 +291,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         }
         if (Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, out var before))
             rows = rows.Where(row => row.Id < before);
-        size = Cursor.Size(size);
+        size = Cursor.ClampSize(size);
         var page = await rows.OrderByDescending(row => row.Id)
             .Take(size + 1)
             .Select(row => new OutboxEnvelope(

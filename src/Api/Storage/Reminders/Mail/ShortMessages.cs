@@ -26,7 +26,7 @@ public static class ShortMessages
     /// Returns the calls that queue a short message after the email's own row, in the same commit. It replaces a message that still waits. A
     /// person without a phone gets none.
     /// </summary>
-    public static IEnumerable<Call> Queuing(
+    public static IEnumerable<Call> BuildQueueCalls(
         string mailKey,
         PersonId person,
         Confidentiality @class,

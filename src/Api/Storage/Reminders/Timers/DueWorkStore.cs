@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Reminders.Timers;
 [Singleton]
 public sealed class DueWorkStore(IDatabase database)
 {
-    private const int Page = 1_000;
+    private const int PageSize = 1_000;
 
     // if several rows of a person cover the day, the one written last counts
     private const string Everybody = """
@@ -19,20 +19,20 @@ public sealed class DueWorkStore(IDatabase database)
         (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $3:day and (n.valid_to is null or n.valid_to >= $3)) where p.id > $1:int
         """;
 
-    private const string Members =
+    private const string WithoutOpenCase =
         $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2:text and c.status in ('running', 'suspended'))";
 
     // for a period, other open cases do not matter; $2 is kept so that all these statements have the same parameters
-    private static readonly Statement ReadEverybody = new($"{Everybody} and $2:text = '' order by p.id limit {Page}");
+    private static readonly Statement ReadEverybody = new($"{Everybody} and $2:text = '' order by p.id limit {PageSize}");
 
     private static readonly Statement ReadEverybodyInState = new(
-        $"{Everybody} and $2:text = '' and p.state = $4:text order by p.id limit {Page}"
+        $"{Everybody} and $2:text = '' and p.state = $4:text order by p.id limit {PageSize}"
     );
 
-    private static readonly Statement ReadMembers = new($"{Members} order by p.id limit {Page}");
+    private static readonly Statement ReadMembers = new($"{WithoutOpenCase} order by p.id limit {PageSize}");
 
     private static readonly Statement ReadMembersInState = new(
-        $"{Members} and p.state = $4:text order by p.id limit {Page}"
+        $"{WithoutOpenCase} and p.state = $4:text order by p.id limit {PageSize}"
     );
 
     // restricted cases store their subjects as negative aliases, which SQL cannot join with the people
@@ -87,7 +87,7 @@ public sealed class DueWorkStore(IDatabase database)
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var page = new List<MemberRecord>(Page);
+        var page = new List<MemberRecord>(PageSize);
         var after = 0;
         do
         {
@@ -99,7 +99,7 @@ public sealed class DueWorkStore(IDatabase database)
                 }));
             foreach (var record in page)
                 yield return record;
-        } while (page.Count == Page);
+        } while (page.Count == PageSize);
     }
 
     /// <summary>Returns the person's subject data from each of their cases of the procedure, open and closed.</summary>

@@ -31,7 +31,7 @@ public sealed class OpeningStore(IDatabase database)
     public async Task<HashSet<int>> OpenedAsync(
         string procedure,
         string period,
-        bool organisations,
+        bool subjectsAreOrganisations,
         CancellationToken cancel
     )
     {
@@ -39,9 +39,9 @@ public sealed class OpeningStore(IDatabase database)
         await database.ReadAsync(cancel, new Query(ReadPeriod.With(procedure, period), row =>
             {
                 var person = row.RevealedPersonOrNull(1)?.Value;
-                if (!organisations && person is not null)
+                if (!subjectsAreOrganisations && person is not null)
                     subjects.Add(person.Value);
-                else if (organisations && person is null && UnitPaths.LastOrNull(row.Text(0)) is { } organisation)
+                else if (subjectsAreOrganisations && person is null && UnitPaths.LastOrNull(row.Text(0)) is { } organisation)
                     subjects.Add(organisation.Value);
             }));
         return subjects;

@@ -19,7 +19,7 @@ public sealed class ScheduleStore(IDatabase database)
     );
 
     /// <summary>Makes a job due now, as part of the commit that gives it work.</summary>
-    public static Call MakingDue(string name, Instant now) => Advance.With(name, now);
+    public static Call BuildMakeDueCall(string name, Instant now) => Advance.With(name, now);
 
     public async Task<Instant?> NextDueAsync(string name, CancellationToken cancel = default) =>
         await database.OneAsync<Instant?>(Read.With(name), row => row.Instant(0), cancel);

@@ -61,7 +61,7 @@ public sealed class FigureCaseStore(
         $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1:text and {OpenedAt} >= $2:long and {OpenedAt} < $3:long and s.unit_path >= $4:text and s.unit_path < $5:text and p.{ByClass.Unrestricted} and {InScope}";
 
     private static readonly Statement ReadTasks = new(
-        $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}"
+        $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.MilestoneColumns} {OfCampaigns}"
     );
 
     // an answer has one milestone; an organisation that is due and has not answered has reached no members
@@ -78,7 +78,7 @@ public sealed class FigureCaseStore(
     );
 
     /// <summary>Whether a figure counts cases.</summary>
-    public static bool Has(string figure) =>
+    public static bool CountsCases(string figure) =>
         figure
             is Figure.Proposals
                 or Figure.Informed
@@ -89,12 +89,12 @@ public sealed class FigureCaseStore(
 
     /// <summary>Returns the cases of each figure. A figure that cannot be known for the period is missing.</summary>
     /// <param name="path">the unit's own path</param>
-    /// <param name="only">null: all figures that count cases</param>
+    /// <param name="onlyFigure">null: all figures that count cases</param>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<FigureCase>>> ListAsync(
         string path,
         FigurePeriod period,
         DateOnly today,
-        string? only = null,
+        string? onlyFigure = null,
         CancellationToken cancel = default
     )
     {
@@ -143,16 +143,16 @@ public sealed class FigureCaseStore(
         await database.ReadAllAsync(queries, cancel);
         if (found.ContainsKey(Figure.Informed))
             found[Figure.Informed] = [.. circulations.Values];
-        if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses)
+        if (onlyFigure is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses)
             found[Figure.Congresses] = congresses;
         // lateness is known only for today, not for other days
-        if (only is null or Figure.LateTransfers && period.Last == today)
+        if (onlyFigure is null or Figure.LateTransfers && period.Last == today)
             found[Figure.LateTransfers] = await LateTransfersAsync(path, today, cancel);
         return found;
 
         List<FigureCase>? RowsIfWanted(string figure)
         {
-            if (only is not null && only != figure)
+            if (onlyFigure is not null && onlyFigure != figure)
                 return null;
             var rows = new List<FigureCase>();
             found[figure] = rows;
@@ -189,14 +189,14 @@ public sealed class FigureCaseStore(
         List<FigureCase>? inTime
     )
     {
-        const int first = 7;
+        const int firstMilestoneColumn = 7;
         if (
             referenceData.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign
             is not { } campaign
         )
             return;
         var milestone = campaign.Milestones.ToList().FindIndex(milestone => milestone.Due is not null);
-        if (milestone < 0 || row.DayOrNull(first + milestone * 2) is not { } due || !period.Covers(due))
+        if (milestone < 0 || row.DayOrNull(firstMilestoneColumn + milestone * 2) is not { } due || !period.Covers(due))
             return;
         var isDone = row.Text(2) == "done" && row.DayOrNull(3) <= period.Last;
         tasks?.Add(new(row.CaseOrNull(0), row.Organisation(1), new(isDone ? 1 : 0, 1), due));
@@ -240,7 +240,7 @@ public sealed class FigureCaseStore(
         var directory = referenceData.Current.Directory;
         List<FigureCase>? cells = null;
         var covered = new HashSet<OrganisationId>();
-        foreach (var (head, campaign, opens) in await CongressCampaignsAsync(period, cancel))
+        foreach (var (head, campaign, procedureIndex) in await CongressCampaignsAsync(period, cancel))
         {
             var unit = campaign.Adopts ? head.Organisation : directory.Root;
             var unitPath = directory.PathAt(unit, head.LaunchedAt.Day);
@@ -254,8 +254,8 @@ public sealed class FigureCaseStore(
                 stored.Step,
                 path,
                 UnitPaths.EndOf(path),
-                new ScopeKey(opens, 0).Row,
-                new ScopeKey(opens + 1, 0).Row
+                new ScopeKey(procedureIndex, 0).Row,
+                new ScopeKey(procedureIndex + 1, 0).Row
             );
             var found = await database.ListAsync(call, CongressOf, cancel);
             (cells ??= []).AddRange(found.Where(cell => !covered.Contains(cell.Organisation)));

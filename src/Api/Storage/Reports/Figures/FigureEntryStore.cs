@@ -9,7 +9,7 @@ public sealed class FigureEntryStore(IDatabase database)
 {
     private const string Columns = "kind, figure, first_day, last_day, number, source";
 
-    private static readonly Statement ReadOf = new(
+    private static readonly Statement ReadOfOrganisation = new(
         $"select {Columns} from figure_entries where organisation = $1:int order by id"
     );
     private static readonly Statement ReadTargets = new(
@@ -29,7 +29,7 @@ public sealed class FigureEntryStore(IDatabase database)
     )
     {
         var entries = await database.ListAsync(
-            ReadOf.With(organisation),
+            ReadOfOrganisation.With(organisation),
             row => new FigureEntry(
                 row.Text(0),
                 row.Text(1),
@@ -39,7 +39,7 @@ public sealed class FigureEntryStore(IDatabase database)
             ),
             cancel
         );
-        return FigureEntry.Standing(entries);
+        return FigureEntry.CurrentEntries(entries);
     }
 
     /// <summary>Returns every organisation's target for a figure and year.</summary>
@@ -82,7 +82,7 @@ public sealed class FigureEntryStore(IDatabase database)
         return typed;
     }
 
-    public static Call Adding(OrganisationId organisation, FigureEntry entry, Instant at, PersonId by) =>
+    public static Call BuildAddCall(OrganisationId organisation, FigureEntry entry, Instant at, PersonId by) =>
         Put.With(
             organisation,
             entry.Kind,

@@ -51,7 +51,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         );
 
     /// <summary>Counts the units directly below that have locked a period, and all that must lock it.</summary>
-    public async Task<(int Locked, int All)> BelowAsync(
+    public async Task<(int Locked, int All)> CountLockedBelowAsync(
         OrganisationId organisation,
         FigurePeriod period,
         CancellationToken cancel = default
@@ -82,7 +82,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     }
 
     /// <summary>Returns the member counts that organisations locked for the half-year or year that ended the day before.</summary>
-    public async Task<Dictionary<OrganisationId, long>> ClosedBeforeAsync(
+    public async Task<Dictionary<OrganisationId, long>> LockedMemberCountsBeforeAsync(
         DateOnly first,
         CancellationToken cancel = default
     )
@@ -109,7 +109,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         Func<Query[], Task> read
     ) => [.. await read.ListAsync(ReadOrganisations.With(period.First, period.Last), row => row.Organisation(0))];
 
-    public static Call Locking(
+    public static Call BuildLockCall(
         OrganisationId organisation,
         FigurePeriod period,
         Instant at,
@@ -117,7 +117,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         IReadOnlyDictionary<string, FigureNumber> figures
     ) => Put.With(organisation, period.First, period.Last, at, by, JsonSerializer.Serialize(figures, Compact));
 
-    public static Call Undoing(OrganisationId organisation, FigurePeriod period, Instant at, PersonId by) =>
+    public static Call BuildUndoCall(OrganisationId organisation, FigurePeriod period, Instant at, PersonId by) =>
         Undo.With(period.First, period.Last, organisation, at, by);
 
     private static Dictionary<string, FigureNumber> Read(string json) =>

@@ -62,14 +62,14 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
     // forces the index of periods: with a plain unit_path the database would use that column's index and read every case
     private const string UnindexedPath = "(unit_path || '')";
 
-    private static readonly string Meetings =
+    private static readonly string FromMeetingCases =
         $"from {CaseRows.ForAnybody} c where procedure in ($keys:text) and period >= $1:text and period <= $2:text and {UnindexedPath} >= $3:text and {UnindexedPath} < $4:text and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
 
     // grouped by cell: a cell that was founded later, or was dissolved, did not owe all meetings
     private static readonly ManyStatement ReadHeld = new(
-        $"select {UnindexedPath}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {UnindexedPath}"
+        $"select {UnindexedPath}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {FromMeetingCases} group by {UnindexedPath}"
     );
-    private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
+    private static readonly ManyStatement ReadPeriods = new($"select distinct period {FromMeetingCases}");
 
     // Reads only the index by period. One row for the whole month is much quicker than one for each cell:
     // it holds the cells' paths, and one digit for the state of each.
@@ -132,15 +132,15 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
         var end = UnitPaths.EndOf(path);
         Period[] months = [.. PeriodsIn(period, 1, today)],
             quarters = [.. PeriodsIn(period, 3, today)];
-        var withCases = new HashSet<string>();
+        var periodsWithCases = new HashSet<string>();
         var regular = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
         var thematic = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.ThematicMeetings);
-        IEnumerable<Query> Periods(string[] procedures, Period[] periods) =>
+        IEnumerable<Query> FindPeriodsWithCases(string[] procedures, Period[] periods) =>
             periods.Length == 0
                 ? []
                 : ReadPeriods.BuildQueries(
                     procedures,
-                    row => withCases.Add(row.Text(0)),
+                    row => periodsWithCases.Add(row.Text(0)),
                     periods[0].Id,
                     periods[^1].Id,
                     path,
@@ -148,10 +148,10 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
                 );
         if (months.Length == 0 || regular.Length == 0)
             return new(FigureNumber.Unknown);
-        await database.ReadAsync(cancel, [.. Periods(regular, months), .. Periods(thematic, quarters)]);
+        await database.ReadAsync(cancel, [.. FindPeriodsWithCases(regular, months), .. FindPeriodsWithCases(thematic, quarters)]);
         // a period without any case is from before the program was introduced
-        Period[] pastMonths = [.. months.Where(month => withCases.Contains(month.Id) && IsOver(month))],
-            pastQuarters = [.. quarters.Where(quarter => withCases.Contains(quarter.Id) && IsOver(quarter))];
+        Period[] pastMonths = [.. months.Where(month => periodsWithCases.Contains(month.Id) && IsOver(month))],
+            pastQuarters = [.. quarters.Where(quarter => periodsWithCases.Contains(quarter.Id) && IsOver(quarter))];
         var owed = new Dictionary<string, int>();
         var held = new Dictionary<string, int>();
         IEnumerable<Query> CountHeld(string[] procedures, Period[] periods) =>

@@ -21,7 +21,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
     private static readonly Statement ReadKind = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1:text and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.valid_from <= $3:day and {IsValid}"
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1:text and r.{RecordRow.DayIndexFilter} and r.valid_from >= $2:day and r.valid_from <= $3:day and {IsValid}"
     );
 
     // only a case issues cards; an import brings in cards that people already have
@@ -34,7 +34,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
     );
 
     // the applicant's personal data is in the first entries
-    private static readonly ManyStatement ReadFirst = new(
+    private static readonly ManyStatement ReadFirstEntries = new(
         $"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys:case)"
     );
 
@@ -59,7 +59,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
                     {
                         // an incoming member's card was issued elsewhere
                         "brought" => null,
-                        var reason => ServiceForm.CardsOf(again: reason is not ("" or "new")),
+                        var reason => ServiceForm.CardsOf(isReplacement: reason is not ("" or "new")),
                     })
             )
         );
@@ -93,7 +93,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         );
         await database.ReadAllAsync(caseQueries, cancel);
         var formData = new Dictionary<PersonId, AdmittedPerson>();
-        Query[] entryQueries = [.. ReadFirst.BuildQueries(cases.Keys, row =>
+        Query[] entryQueries = [.. ReadFirstEntries.BuildQueries(cases.Keys, row =>
             {
                 foreach (var done in Entries.Read(row).Events.OfType<WorkItemCompleted>())
                     if (done.Data.Property("education") is { } education)

@@ -36,7 +36,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
 
     private static readonly PageCache<MemberBookCache, long> CountOfPage = new();
 
-    private readonly SemaphoreSlim reading = new(1);
+    private readonly SemaphoreSlim refreshLock = new(1);
     private volatile Snapshot? snapshot;
     private volatile RowCount? lastCount;
 
@@ -46,7 +46,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         var rows = await CountOfPage.GetAsync(this, () => CountAsync(cancel));
         if (snapshot is { } cached && cached.Rows >= rows)
             return cached.Book;
-        await reading.WaitAsync(cancel);
+        await refreshLock.WaitAsync(cancel);
         try
         {
             if (snapshot is { } meanwhile && meanwhile.Rows >= rows)
@@ -54,7 +54,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
             if (
                 snapshot is { } before
                 && rows - before.Rows <= Overlap
-                && await AddAsync(before, cancel) is var added
+                && await ReadNewRowsAsync(before, cancel) is var added
                 && added.Rows >= rows
             )
                 snapshot = added;
@@ -64,7 +64,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         }
         finally
         {
-            reading.Release();
+            refreshLock.Release();
         }
     }
 
@@ -91,21 +91,21 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         );
     }
 
-    private async Task<Snapshot> AddAsync(Snapshot before, CancellationToken cancel)
+    private async Task<Snapshot> ReadNewRowsAsync(Snapshot before, CancellationToken cancel)
     {
         var from = Math.Max(0, before.Last - Overlap);
         var histories = new Histories(from);
         await database.ReadAsync(cancel, new Query(ReadSince.With(from), histories.Add));
         var periods = histories.End();
         return new(
-            before.Book.With(histories.People, periods),
+            before.Book.WithHistories(histories.People, periods),
             before.Rows + histories.Recent.Count(id => !before.Recent.Contains(id)),
             Math.Max(before.Last, histories.Last),
             [.. before.Recent.Concat(histories.Recent).Where(id => id > histories.Last - Overlap)]
         );
     }
 
-    public void Dispose() => reading.Dispose();
+    public void Dispose() => refreshLock.Dispose();
 
     private sealed record RowCount((long LastId, long RecentRows, long Version) Mark, long Rows);
 

@@ -114,7 +114,7 @@ public sealed class FollowUpStore(IDatabase database)
         return followedUp;
     }
 
-    public static IEnumerable<Call> Adding(FollowUp followUp, IEnumerable<OverdueItem> items) =>
+    public static IEnumerable<Call> BuildAddCalls(FollowUp followUp, IEnumerable<OverdueItem> items) =>
         [
             Insert.With(
                 followUp.Person,
@@ -127,7 +127,7 @@ public sealed class FollowUpStore(IDatabase database)
             .. items.Select(item => InsertWork.With(followUp.Person, followUp.Day, item.Case.Id, item.Deadline)),
         ];
 
-    public static Call Answering(FollowUp followUp) =>
+    public static Call BuildAnswerCall(FollowUp followUp) =>
         SetAnswer.With(followUp.Person, followUp.Day, followUp.Answer, followUp.PromisedDay);
 
     internal static FollowUp Read(Row row) =>

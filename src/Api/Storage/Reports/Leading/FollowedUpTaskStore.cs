@@ -16,7 +16,7 @@ public sealed record FollowedUpTask(FollowUp Urging, string Name, string UnitPat
 [Singleton]
 public sealed class FollowedUpTaskStore(IDatabase database)
 {
-    private static readonly string Running = $"""
+    private static readonly string SelectRunningDeadline = $"""
         select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline
             and not d.resting and d.{ByClass.Unrestricted}
         """;
@@ -26,12 +26,12 @@ public sealed class FollowedUpTaskStore(IDatabase database)
         $"""
         select distinct {FollowUpStore.Columns},
             coalesce((select name from persons where id = u.person), ''), c.unit_path,
-            case when c.status = 'running' and exists ({Running}) then 1 else 0 end,
-            case when exists ({Running} and d.due >= $1:day) then 1 else 0 end
+            case when c.status = 'running' and exists ({SelectRunningDeadline}) then 1 else 0 end,
+            case when exists ({SelectRunningDeadline} and d.due >= $1:day) then 1 else 0 end
         from urged_work k
         join urgings u on u.person = k.person and u.day = k.day
         join {CaseRows.ForAnybody} c on c.id = k.case_id
-        where (k.day >= $2:day or exists ({Running})) and (c.unit_path || '') >= $3:text and (c.unit_path || '') < $4:text
+        where (k.day >= $2:day or exists ({SelectRunningDeadline})) and (c.unit_path || '') >= $3:text and (c.unit_path || '') < $4:text
         """
     );
 

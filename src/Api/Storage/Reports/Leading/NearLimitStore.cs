@@ -14,7 +14,7 @@ public sealed class NearLimitStore(IDatabase database, ReferenceDataCache refere
     /// <summary>
     /// How many days to look ahead: a week, so that each deadline appears in a weekly brief before it passes.
     /// </summary>
-    public const int Days = 7;
+    public const int DaysAhead = 7;
 
     private static readonly Statement Read = new(
         $"""
@@ -34,7 +34,7 @@ public sealed class NearLimitStore(IDatabase database, ReferenceDataCache refere
         var limits = new List<NearLimits>();
         await database.ReadAsync(
             default,
-            new Query(Read.With(today, today.AddDays(Days), path, UnitPaths.EndOf(path)), Add)
+            new Query(Read.With(today, today.AddDays(DaysAhead), path, UnitPaths.EndOf(path)), Add)
         );
         return new(limits, near => near.UnitPath);
 

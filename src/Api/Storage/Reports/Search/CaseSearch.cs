@@ -5,7 +5,7 @@ namespace Procedures.Api.Storage.Reports.Search;
 /// <summary>Search conditions on cases, in addition to the list's filters. A null condition is ignored.</summary>
 public sealed record CaseSearch
 {
-    public const int FewPlaces = 100;
+    public const int MaxFewPlaces = 100;
 
     public string[]? Numbers { get; init; }
 
@@ -21,7 +21,7 @@ public sealed record CaseSearch
     public string? Words { get; init; }
 
     /// <summary>If there are only a few organisations, all their cases are read and then sorted.</summary>
-    internal bool HasFewPlaces => Places is { Length: <= FewPlaces };
+    internal bool HasFewPlaces => Places is { Length: <= MaxFewPlaces };
 
     internal OrganisationId[]? Organisations => Places?.Select(UnitPaths.Last).ToArray();
 }

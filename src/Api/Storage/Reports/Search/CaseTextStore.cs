@@ -17,8 +17,8 @@ public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referen
     );
 
     /// <summary>The cases that have all the words. The one whose text has changed last comes first.</summary>
-    public async Task<CaseId[]> FindAsync(IndexQuery query, int most) =>
-        [.. (await SearchIndex.FindAsync(database, query, most)).Select(key => key.Case!.Value)];
+    public async Task<CaseId[]> FindAsync(IndexQuery query, int maxResults) =>
+        [.. (await SearchIndex.FindAsync(database, query, maxResults)).Select(key => key.Case!.Value)];
 
     /// <summary>Whether the index still lacks many texts, as after an upgrade.</summary>
     public async Task<bool> IsBehindAsync() => await SearchIndex.FewWaitingAsync(database) is null;

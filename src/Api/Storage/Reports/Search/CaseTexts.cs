@@ -25,7 +25,7 @@ internal sealed partial class CaseTexts(
 
     private readonly Definition[] versions =
     [
-        .. Redaction.VersionsOf(state, definitions).Select(version => version.For(state)),
+        .. Redaction.VersionsOf(state, definitions).Select(version => version.ForCase(state)),
     ];
 
     /// <param name="Path">"step.field", or "step.field.column"</param>
@@ -37,7 +37,7 @@ internal sealed partial class CaseTexts(
     /// A quick test of whether a case may have texts, used when a step is stored. It ignores who may read the texts.
     /// </summary>
     public static bool MayExistIn(CaseState state, Definition definition) =>
-        !state.Papers.IsEmpty || ValuesOf(state, definition.For(state)).Any(IsTyped);
+        !state.Papers.IsEmpty || ValuesOf(state, definition.ForCase(state)).Any(IsTyped);
 
     public CasePassage[] Read(IEnumerable<FrozenPaper> papers)
     {
@@ -45,22 +45,22 @@ internal sealed partial class CaseTexts(
         if (isHidden || versions is not [.., var latestVersion])
             return [];
         var redacted = Redaction.ApplyFor(state, versions, reader: default);
-        var hidden = PrivateValues().ToArray();
-        var hiddenPaths = hidden.Select(entered => entered.Path).ToHashSet();
+        var privateValues = PrivateValues().ToArray();
+        var hiddenPaths = privateValues.Select(entered => entered.Path).ToHashSet();
         var typed =
             from entered in ValuesOf(redacted, latestVersion)
             where IsTyped(entered) && !entered.Field.HoldsPrivate() && !hiddenPaths.Contains(entered.Path)
             select new CasePassage(TextKind.Typed, entered.Field.Label, entered.Value.GetString()!);
-        if (!hidden.All(IsRecognisableInPrint))
+        if (!privateValues.All(IsRecognisableInPrint))
             return [.. typed];
-        return [.. typed, .. ListForPapers(redacted, papers, [.. hidden.SelectMany(AsPrinted)])];
+        return [.. typed, .. ListForPapers(redacted, papers, [.. privateValues.SelectMany(AsPrinted)])];
     }
 
     /// <summary>A list is left out, because most readers may see only some of its rows.</summary>
     private IEnumerable<CasePassage> ListForPapers(
         CaseState redacted,
         IEnumerable<FrozenPaper> papers,
-        string[] hidden
+        string[] privateTexts
     ) =>
         from frozen in papers.OrderBy(paper => paper.Paper, StringComparer.Ordinal)
         where frozen is { IsOpen: true, Listed: 0 }
@@ -69,7 +69,7 @@ internal sealed partial class CaseTexts(
         from paragraph in ParagraphsOf(frozen)
         // the whole paragraph is left out: removing only the value would reveal it, and removing "không" (not) would
         // reverse the sentence
-        where !hidden.Any(value => paragraph.Contains(value, StringComparison.OrdinalIgnoreCase))
+        where !privateTexts.Any(value => paragraph.Contains(value, StringComparison.OrdinalIgnoreCase))
         select new CasePassage(TextKind.Paper, new($"Số {numbers}", $"No. {numbers}"), paragraph);
 
     /// <summary>The key of a frozen paper begins with its code and ends with its entry.</summary>

@@ -74,18 +74,18 @@ internal sealed record IndexedText(TextHead Head, string Words)
     }
 
     public static bool AreStored(IndexedText[] texts, IEnumerable<IndexRow> rows, DataCipher cipher) =>
-        rows.Count() == texts.Length && texts.All(text => rows.Any(row => text.Fits(row, cipher)));
+        rows.Count() == texts.Length && texts.All(text => rows.Any(row => text.MatchesRow(row, cipher)));
 
-    public bool Fits(IndexRow row, DataCipher cipher) =>
+    public bool MatchesRow(IndexRow row, DataCipher cipher) =>
         row.Head == Head && row.Seal == cipher.SealOf(Words, row.Terms);
 
     /// <summary>The terms are sorted, so that they do not reveal the order of the words.</summary>
-    public Call Inserting(DataCipher cipher)
+    public Call BuildInsertCall(DataCipher cipher)
     {
-        var ofKind = new SearchTerms(cipher, Head.Kind);
-        var all = ofKind.AreOfNames
-            ? ofKind.OfName(Words)
-            : ofKind.OfText(Words).Prepend(ofKind.Place(Head.Organisation));
+        var termBuilder = new SearchTerms(cipher, Head.Kind);
+        var all = termBuilder.UsesPrefixes
+            ? termBuilder.OfName(Words)
+            : termBuilder.OfText(Words).Prepend(termBuilder.OrganisationTerm(Head.Organisation));
         var terms = string.Join(' ', all.Prepend(CommonTerm).Distinct().Take(MaxTerms).Order(StringComparer.Ordinal));
         return Insert.With(
             Head.Owner.Case,

@@ -16,7 +16,7 @@ public sealed class NameSearchStore(IDatabase database)
     /// many, only whole words match, so "An" is not crowded out by "Anh".
     /// </summary>
     /// <param name="places">the paths of their cells; null for any</param>
-    public async Task<List<NamedMember>> FindAsync(ReadScope scope, string words, string[]? places, int most)
+    public async Task<List<NamedMember>> FindAsync(ReadScope scope, string words, string[]? places, int maxResults)
     {
         await using var db = database.Open();
         var members = db
@@ -28,12 +28,12 @@ public sealed class NameSearchStore(IDatabase database)
         var exact = await ReadAsync(members.Where(row => row.Search == name));
         if (exact.Count > 0)
             return exact;
-        var beginning = await WithWordsAsync(areWhole: false);
-        var areWhole = beginning.All(member => !name.Split(' ').Except(TextFolding.Fold(member.Name).Split(' ')).Any());
-        if (beginning.Count < most || areWhole)
-            return beginning;
-        var whole = await WithWordsAsync(areWhole: true);
-        return [.. whole.Union(beginning).Take(most)];
+        var prefixMatches = await WithWordsAsync(areWhole: false);
+        var areWhole = prefixMatches.All(member => !name.Split(' ').Except(TextFolding.Fold(member.Name).Split(' ')).Any());
+        if (prefixMatches.Count < maxResults || areWhole)
+            return prefixMatches;
+        var wholeWordMatches = await WithWordsAsync(areWhole: true);
+        return [.. wholeWordMatches.Union(prefixMatches).Take(maxResults)];
 
         // the members of a few units are compared one by one
         async Task<List<NamedMember>> WithWordsAsync(bool areWhole)
@@ -56,7 +56,7 @@ public sealed class NameSearchStore(IDatabase database)
         Task<List<NamedMember>> ReadAsync(IQueryable<PersonRow> rows) =>
             rows.OrderBy(row => row.Search)
                 .ThenBy(row => row.BirthDate)
-                .Take(most)
+                .Take(maxResults)
                 .Select(row => new NamedMember(row.Id, row.Name, row.BirthDate, row.Cell))
                 .ToListAsync();
     }

@@ -36,14 +36,14 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
             .Where(row => row.CaseId == null && keptRegisters.Contains(row.Issuer))
             .Select(row => new FoundPaper(row, null, null, null))
             .ToListAsync();
-        var open = ofCases
+        var unrestricted = ofCases
             .GroupBy(paper => (paper.Procedure, paper.Row.Step, paper.Row.Code))
-            .Where(sameKind => !IsSecret(sameKind.First()));
-        return [.. open.SelectMany(sameKind => sameKind), .. withoutCase];
+            .Where(sameKind => !IsRestricted(sameKind.First()));
+        return [.. unrestricted.SelectMany(sameKind => sameKind), .. withoutCase];
     }
 
     /// <summary>A paper counts as restricted if any version of its procedure restricts it.</summary>
-    private bool IsSecret(FoundPaper paper) =>
+    private bool IsRestricted(FoundPaper paper) =>
         referenceData
             .Current.Definitions.AllOf(paper.Procedure!)
             .Any(version =>

@@ -57,7 +57,7 @@ internal static class SearchIndex
 
     /// <summary>What waits for the indexer. Null if the backlog is large.</summary>
     public static async Task<IndexKey[]?> FewWaitingAsync(IDatabase database) =>
-        await SearchQueue.FirstAsync(database) is { Count: < SearchQueue.Block } waiting ? [.. waiting.Values] : null;
+        await SearchQueue.FirstBlockAsync(database) is { Count: < SearchQueue.BlockSize } waiting ? [.. waiting.Values] : null;
 
     /// <summary>
     /// The hits, and whatever waits for the indexer. The caller compares their words, so a new name is found at once.
@@ -68,43 +68,43 @@ internal static class SearchIndex
             ? [.. waiting, .. await FindAsync(database, query, MaxCandidates)]
             : null;
 
-    public static async Task<List<IndexKey>> FindAsync(IDatabase database, IndexQuery query, int most)
+    public static async Task<List<IndexKey>> FindAsync(IDatabase database, IndexQuery query, int maxResults)
     {
         var terms = new SearchTerms(database.Cipher, query.Kind);
         var ofName = SearchPatterns
             .WordsOf(query.Words)
-            .Select(word => query.AreWhole ? terms.Whole(word) : terms.Beginning(word));
-        string[] words = [.. terms.AreOfNames ? ofName : terms.OfText(query.Words)];
+            .Select(word => query.AreWhole ? terms.WholeWordTerm(word) : terms.PrefixTerm(word));
+        string[] words = [.. terms.UsesPrefixes ? ofName : terms.OfText(query.Words)];
         if (words.Length == 0 || query.Organisations is [])
             return [];
         string[] places =
-            !terms.AreOfNames && query.Organisations is { Length: <= MaxPlaceTerms } few
-                ? [.. few.Select(terms.Place)]
+            !terms.UsesPrefixes && query.Organisations is { Length: <= MaxPlaceTerms } few
+                ? [.. few.Select(terms.OrganisationTerm)]
                 : [];
         var organisations = query.Organisations is { } some ? $"[{string.Join(',', some)}]" : null;
-        object?[] filters = [organisations, query.From, query.To, most];
+        object?[] filters = [organisations, query.From, query.To, maxResults];
 
         if (database is SqliteStore)
-            return await database.ListAsync(InSqlite.With([Match(" AND ", " OR "), .. filters]), IndexKey.Read);
+            return await database.ListAsync(InSqlite.With([BuildMatchExpression(" AND ", " OR "), .. filters]), IndexKey.Read);
 
         // GIN has no order, so it would read every row of a common word. So the newest rows are scanned first: they
         // have enough matches for such a word.
         var patterns = string.Join(',', words.Select(word => $"% {word} %"));
-        foreach (var rows in places.Length == 0 ? RecentRowLimits : [])
+        foreach (var rowLimit in places.Length == 0 ? RecentRowLimits : [])
         {
             var found = await database.ListAsync(
-                AmongNewest.With([patterns, .. filters, (int)query.Kind, rows]),
+                AmongNewest.With([patterns, .. filters, (int)query.Kind, rowLimit]),
                 IndexKey.Read
             );
-            if (found.Count == most)
+            if (found.Count == maxResults)
                 return found;
-            var expectedInMostRows = found.Count * RecentRowLimits[^1] / rows;
-            if (expectedInMostRows < most)
+            var expectedInMostRows = found.Count * RecentRowLimits[^1] / rowLimit;
+            if (expectedInMostRows < maxResults)
                 break;
         }
-        return await database.ListAsync(InPostgres.With([Match(" & ", " | "), .. filters]), IndexKey.Read);
+        return await database.ListAsync(InPostgres.With([BuildMatchExpression(" & ", " | "), .. filters]), IndexKey.Read);
 
-        string Match(string and, string or) =>
+        string BuildMatchExpression(string and, string or) =>
             string.Join(and, places.Length == 0 ? words : words.Append($"({string.Join(or, places)})"));
     }
 }

@@ -23,12 +23,12 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
 
     public async Task CatchUpAsync(CancellationToken cancel = default)
     {
-        if (await quarantine.DueAsync(WorkKind.Search, cancel) is [_, ..] failedBefore)
+        if (await quarantine.KeysDueForRetryAsync(WorkKind.Search, cancel) is [_, ..] failedBefore)
             await database.WriteAsync(
                 [.. failedBefore.Select(key => StepStatements.QueueForSearch.With(new CaseId(Guid.Parse(key))))],
                 cancel
             );
-        if (await SearchQueue.FirstAsync(database, cancel) is { Count: 0 })
+        if (await SearchQueue.FirstBlockAsync(database, cancel) is { Count: 0 })
             return;
         for (var blocks = 1; await locks.WithLockAsync(LockName, () => IndexBlockAsync(cancel)); blocks++)
         {
@@ -41,14 +41,14 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
 
     /// <summary>Throws the index away. The next run builds it again.</summary>
     public Task ClearAsync() =>
-        locks.WithLockAsync(LockName, () => database.WriteAsync(SearchQueue.Clearing(database)));
+        locks.WithLockAsync(LockName, () => database.WriteAsync(SearchQueue.BuildClearCalls(database)));
 
     /// <returns>whether more may be waiting</returns>
     private async Task<bool> IndexBlockAsync(CancellationToken cancel)
     {
-        if (await SearchQueue.FirstAsync(database, cancel) is not { } waiting)
+        if (await SearchQueue.FirstBlockAsync(database, cancel) is not { } waiting)
         {
-            await database.WriteAsync(SearchQueue.Restarting(database), cancel);
+            await database.WriteAsync(SearchQueue.BuildRestartCalls(database), cancel);
             return true;
         }
         if (waiting.Count == 0)
@@ -66,21 +66,21 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
                 .. ReadOfCases.BuildQueries(cases, row => stored.Add(IndexRow.Read(row))),
             ]
         );
-        await database.WriteAsync([.. Replacing(stored, wanted), .. SearchQueue.Removing(waiting.Keys)], cancel);
-        return waiting.Count == SearchQueue.Block;
+        await database.WriteAsync([.. BuildReplaceCalls(stored, wanted), .. SearchQueue.BuildRemoveCalls(waiting.Keys)], cancel);
+        return waiting.Count == SearchQueue.BlockSize;
     }
 
     /// <summary>A row whose text has not changed stays.</summary>
-    private IEnumerable<Call> Replacing(List<IndexRow> stored, List<IndexedText> wanted)
+    private IEnumerable<Call> BuildReplaceCalls(List<IndexRow> stored, List<IndexedText> wanted)
     {
         var unchanged = wanted
             .Join(stored, text => text.Head, row => row.Head, (text, row) => (Text: text, Row: row))
-            .Where(pair => pair.Text.Fits(pair.Row, database.Cipher))
+            .Where(pair => pair.Text.MatchesRow(pair.Row, database.Cipher))
             .ToArray();
         var removing = stored
             .Except(unchanged.Select(pair => pair.Row))
             .Select(row => Remove.With((int)row.Head.Kind, row.Id));
-        var adding = wanted.Except(unchanged.Select(pair => pair.Text)).Select(text => text.Inserting(database.Cipher));
+        var adding = wanted.Except(unchanged.Select(pair => pair.Text)).Select(text => text.BuildInsertCall(database.Cipher));
         return removing.Concat(JoinedCalls.Join(adding));
     }
 
@@ -88,7 +88,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
     private async Task<List<IndexedText>> TextsOfAsync(CaseId[] cases, CancellationToken cancel)
     {
         var wanted = new List<IndexedText>();
-        var reading = new Batches<CaseId>(WorkKind.Search, id => $"{id}", ReadAsync) { Size = SearchQueue.Block };
+        var reading = new Batches<CaseId>(WorkKind.Search, id => $"{id}", ReadAsync) { Size = SearchQueue.BlockSize };
         await quarantine.RunAsync(reading, cases, cancel);
         return wanted;
 

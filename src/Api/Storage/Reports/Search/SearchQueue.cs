@@ -15,7 +15,7 @@ internal readonly record struct IndexKey(CaseId? Case, PersonId? Person)
 /// <summary>The cases and people whose rows in the search index may be out of date. Triggers on persons add the people.</summary>
 internal static class SearchQueue
 {
-    public const int Block = 500;
+    public const int BlockSize = 500;
 
     /// <summary>Increase it when texts or their terms change. The index is then built again.</summary>
     private const int RulesVersion = 3;
@@ -23,7 +23,7 @@ internal static class SearchQueue
     private static readonly Call RewriteTerms = WithoutTimeout(
         "insert into search_terms (search_terms) values ('rebuild')"
     );
-    private static readonly Call[] DeletingAll =
+    private static readonly Call[] DeleteAllCalls =
     [
         WithoutTimeout("delete from search_stamp"),
         WithoutTimeout("delete from search_queue"),
@@ -35,9 +35,9 @@ internal static class SearchQueue
     private static readonly Statement ReadAll = new("select case_id, person, id from search_queue order by id");
 
     // with a parameter as its limit, PostgreSQL may sort the whole queue
-    private static readonly Statement ReadFirst = new($"{ReadAll.Sql} limit {Block}");
+    private static readonly Statement ReadFirst = new($"{ReadAll.Sql} limit {BlockSize}");
     private static readonly ManyStatement Remove = new("delete from search_queue where id in ($keys:long)");
-    private static readonly Call[] AddingAll =
+    private static readonly Call[] QueueAllCalls =
     [
         WithoutTimeout("insert into search_queue (person) select id from persons order by id"),
         WithoutTimeout(
@@ -49,7 +49,7 @@ internal static class SearchQueue
     ];
 
     /// <summary>Whether an entry may change the rows of its case.</summary>
-    public static bool IsConcerned(CaseState? before, CaseState after, Definition definition)
+    public static bool MayChangeRows(CaseState? before, CaseState after, Definition definition)
     {
         if (before is null)
             return MayHaveRows(after);
@@ -62,10 +62,10 @@ internal static class SearchQueue
     }
 
     /// <summary>
-    /// The oldest <see cref="Block"/> of rows, by their ids. Null if the index was not started with the current rules
+    /// The oldest <see cref="BlockSize"/> of rows, by their ids. Null if the index was not started with the current rules
     /// and key.
     /// </summary>
-    public static Task<OrderedDictionary<long, IndexKey>?> FirstAsync(
+    public static Task<OrderedDictionary<long, IndexKey>?> FirstBlockAsync(
         IDatabase database,
         CancellationToken cancel = default
     ) => ReadAsync(database, ReadFirst, cancel);
@@ -89,17 +89,17 @@ internal static class SearchQueue
         return stamp == StampOf(database.Cipher) ? waiting : null;
     }
 
-    public static IEnumerable<Call> Removing(IEnumerable<long> ids) => Remove.Calls(ids);
+    public static IEnumerable<Call> BuildRemoveCalls(IEnumerable<long> ids) => Remove.Calls(ids);
 
     /// <summary>
     /// Empties the index, which is then built again. FTS5 is rebuilt before the deletion, because it cannot delete from
     /// a damaged index, and again after it, because it keeps the terms of deleted rows.
     /// </summary>
-    public static Call[] Clearing(IDatabase database) =>
-        database is SqliteStore ? [RewriteTerms, .. DeletingAll, RewriteTerms] : DeletingAll;
+    public static Call[] BuildClearCalls(IDatabase database) =>
+        database is SqliteStore ? [RewriteTerms, .. DeleteAllCalls, RewriteTerms] : DeleteAllCalls;
 
-    public static Call[] Restarting(IDatabase database) =>
-        [.. Clearing(database), .. AddingAll, PutStamp.With(StampOf(database.Cipher))];
+    public static Call[] BuildRestartCalls(IDatabase database) =>
+        [.. BuildClearCalls(database), .. QueueAllCalls, PutStamp.With(StampOf(database.Cipher))];
 
     private static string StampOf(DataCipher cipher) => cipher.HashOfWord($"rules {RulesVersion}");
 

@@ -28,7 +28,7 @@ public sealed partial class SearchTerms(DataCipher cipher, TextKind kind)
     private const int MaxLetters = 24;
 
     /// <summary>Names and titles are also found by the beginnings of their words.</summary>
-    internal bool AreOfNames => kind is TextKind.Name or TextKind.Title;
+    internal bool UsesPrefixes => kind is TextKind.Name or TextKind.Title;
 
     /// <summary>Splits a text into words without accents, capitals and leading zeros.</summary>
     public static string[] WordsOf(string? text)
@@ -43,22 +43,22 @@ public sealed partial class SearchTerms(DataCipher cipher, TextKind kind)
         return [.. words];
     }
 
-    internal string Whole(string word) => cipher.HashOfWord($"{(int)kind}w{Cleaned(word)}");
+    internal string WholeWordTerm(string word) => cipher.HashOfWord($"{(int)kind}w{Cleaned(word)}");
 
-    internal string Beginning(string letters) => cipher.HashOfWord($"{(int)kind}b{Cleaned(letters)}");
+    internal string PrefixTerm(string letters) => cipher.HashOfWord($"{(int)kind}b{Cleaned(letters)}");
 
-    internal string Place(OrganisationId organisation) => $"{(int)kind}o{organisation.Value}";
+    internal string OrganisationTerm(OrganisationId organisation) => $"{(int)kind}o{organisation.Value}";
 
-    internal IEnumerable<string> OfText(string text) => WordsOf(text).Distinct().Select(Whole);
+    internal IEnumerable<string> OfText(string text) => WordsOf(text).Distinct().Select(WholeWordTerm);
 
     /// <summary>Each beginning of a word is a term, because a hashed term cannot be searched by its beginning.</summary>
     internal IEnumerable<string> OfName(string folded)
     {
         foreach (var word in folded.Split(' ').Select(Cleaned))
         {
-            yield return Whole(word);
+            yield return WholeWordTerm(word);
             for (var length = 1; length <= word.Length; length++)
-                yield return Beginning(word[..length]);
+                yield return PrefixTerm(word[..length]);
         }
     }
 

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Schema.Tables;
 internal sealed class RecordRow
 {
     /// <summary>The condition of the index by kind and day. SQLite uses that index only for a query that repeats it.</summary>
-    internal const string IsIndexedByDay = "kind <> 'card'";
+    internal const string DayIndexFilter = "kind <> 'card'";
 
     /// <summary>Thẻ đảng viên: {number}.</summary>
     public const string Card = "card";
@@ -56,16 +56,16 @@ internal sealed class RecordRow
     /// <summary>The grade of a rating, or the reason why there is none.</summary>
     public string? Grade { get; init; }
 
-    internal static void Compute(EntityTypeBuilder<RecordRow> builder, bool postgres)
+    internal static void ConfigureComputedColumns(EntityTypeBuilder<RecordRow> builder, bool isPostgres)
     {
-        string Of(string value) => postgres ? $"data::json ->> '{value}'" : $"json_extract(data, '$.{value}')";
+        string JsonValueSql(string value) => isPostgres ? $"data::json ->> '{value}'" : $"json_extract(data, '$.{value}')";
         // PostgreSQL stores computed columns; SQLite computes them on each read
-        builder.Property(row => row.Number).HasComputedColumnSql($"({Of("number")})", postgres);
+        builder.Property(row => row.Number).HasComputedColumnSql($"({JsonValueSql("number")})", isPostgres);
         builder
             .Property(row => row.Year)
-            .HasComputedColumnSql(postgres ? $"({Of("year")})::numeric::integer" : Of("year"), postgres);
-        builder.Property(row => row.Object).HasComputedColumnSql($"({Of("object")})", postgres);
-        builder.Property(row => row.Grade).HasComputedColumnSql($"coalesce({Of("grade")}, {Of("notRated")})", postgres);
+            .HasComputedColumnSql(isPostgres ? $"({JsonValueSql("year")})::numeric::integer" : JsonValueSql("year"), isPostgres);
+        builder.Property(row => row.Object).HasComputedColumnSql($"({JsonValueSql("object")})", isPostgres);
+        builder.Property(row => row.Grade).HasComputedColumnSql($"coalesce({JsonValueSql("grade")}, {JsonValueSql("notRated")})", isPostgres);
     }
 
     internal sealed class Table : IEntityTypeConfiguration<RecordRow>
@@ -84,7 +84,7 @@ internal sealed class RecordRow
                     row.ValidFrom,
                     row.UnitPath,
                 })
-                .HasFilter(IsIndexedByDay);
+                .HasFilter(DayIndexFilter);
             builder.HasIndex(row => row.PersonalKey).HasFilter("personal_key is not null");
             builder.HasIndex(row => row.CardKey).HasFilter("card_key is not null");
             builder.HasIndex(row => new { row.Kind, row.Number }).HasFilter("number is not null");

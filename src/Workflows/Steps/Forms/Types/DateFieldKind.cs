@@ -11,10 +11,10 @@ internal sealed class DateFieldKind : FieldKind
 
     internal override JsonNode? Convert(SentValue sent)
     {
-        var typed = sent.Json.ValueKind == JsonValueKind.String ? FieldConversion.Raw(sent.Json) : null;
+        var typed = sent.Json.ValueKind == JsonValueKind.String ? FieldConversion.GetStringOrNull(sent.Json) : null;
         if (TypedDay.Read(typed) is { } day)
             return day.ToIso();
-        var error = TypedDay.Wrong(typed);
+        var error = TypedDay.ExplainError(typed);
         return sent.Refuse(error.Vi, error.En);
     }
 
@@ -41,7 +41,7 @@ internal sealed class DateFieldKind : FieldKind
                 );
     }
 
-    internal override JsonNode Invent(Field field, ExampleSources sources)
+    internal override JsonNode CreateExample(Field field, ExampleSources sources)
     {
         var first = field.NotBefore.Select(term => term.Evaluate(sources.Values).Day).Max();
         var last = field.NotAfter.Select(term => term.Evaluate(sources.Values).Day).Min();

@@ -36,15 +36,15 @@ public abstract class FieldKind
     internal virtual void Check(JsonNode value, CheckedField input) { }
 
     /// <summary>The error of a required field without a value.</summary>
-    internal virtual Text Missing(Text label) => new($"Đề nghị nhập: {label.Vi}.", $"Fill in “{label.En}”.");
+    internal virtual Text MissingValueError(Text label) => new($"Đề nghị nhập: {label.Vi}.", $"Fill in “{label.En}”.");
 
     /// <summary>Invents a value for a field that has no example of its own; null if it cannot.</summary>
-    internal abstract JsonNode? Invent(Field field, ExampleSources sources);
+    internal abstract JsonNode? CreateExample(Field field, ExampleSources sources);
 
     /// <summary>Converts the value of a configured example or prefill to what this type stores.</summary>
-    internal virtual JsonNode? Fit(Value value, IFormDirectory directory) => value.ToJson();
+    internal virtual JsonNode? ToStoredValue(Value value, IFormDirectory directory) => value.ToJson();
 
-    private protected static Text NotChosen(Text label) =>
+    private protected static Text NotChosenError(Text label) =>
         new($"Đề nghị chọn: {label.Vi}.", $"Choose an option for “{label.En}”.");
 
     private protected static string Plain(JsonElement value) =>

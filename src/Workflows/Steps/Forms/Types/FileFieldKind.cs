@@ -20,10 +20,10 @@ internal sealed class FileFieldKind : FieldKind
         input.CheckCount(value.AsArray().Count, new("tệp", "file"));
     }
 
-    internal override Text Missing(Text label) =>
+    internal override Text MissingValueError(Text label) =>
         new($"Đề nghị đính kèm: {label.Vi}.", $"Attach a file for “{label.En}”.");
 
-    internal override JsonNode? Invent(Field field, ExampleSources sources) => null;
+    internal override JsonNode? CreateExample(Field field, ExampleSources sources) => null;
 
-    internal override JsonNode? Fit(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
+    internal override JsonNode? ToStoredValue(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
 }

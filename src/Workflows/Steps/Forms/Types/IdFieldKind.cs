@@ -17,13 +17,13 @@ internal abstract class IdFieldKind(string defaultSource, Text invalidIdError) :
             ? (int)id
             : sent.Refuse(invalidIdError.Vi, invalidIdError.En);
 
-    internal override Text Missing(Text label) => NotChosen(label);
+    internal override Text MissingValueError(Text label) => NotChosenError(label);
 
-    internal override JsonNode? Invent(Field field, ExampleSources sources) =>
+    internal override JsonNode? CreateExample(Field field, ExampleSources sources) =>
         FirstId(field.OptionsFrom is null ? sources.Directory.Options(defaultSource) : sources.OptionsOf(field));
 
     /// <summary>A literal such as "cell-officials" names a source of options, not a person.</summary>
-    internal override JsonNode? Fit(Value value, IFormDirectory directory) =>
+    internal override JsonNode? ToStoredValue(Value value, IFormDirectory directory) =>
         value.Number is { } id ? (int)id : FirstId(directory.Options(value.Print()));
 
     protected static bool IsOffered(int id, CheckedField input) =>

@@ -18,7 +18,7 @@ internal sealed class MoneyFieldKind : NumberFieldKind
     internal override void Check(JsonNode value, CheckedField input) =>
         base.Check(value, input with { Field = input.Field with { Min = input.Field.Min ?? 0 } });
 
-    internal override JsonNode Invent(Field field, ExampleSources sources) =>
+    internal override JsonNode CreateExample(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(ExampleAmount, field.Min ?? 0), field.Max ?? decimal.MaxValue);
 
     protected override decimal LimitOf(Field field) => FieldConversion.MaxNumber;

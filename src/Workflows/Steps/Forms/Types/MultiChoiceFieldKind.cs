@@ -19,13 +19,13 @@ internal sealed class MultiChoiceFieldKind : FieldKind
         input.CheckCount(value.AsArray().Count, new("mục", "option"));
     }
 
-    internal override Text Missing(Text label) => NotChosen(label);
+    internal override Text MissingValueError(Text label) => NotChosenError(label);
 
-    internal override JsonNode? Invent(Field field, ExampleSources sources)
+    internal override JsonNode? CreateExample(Field field, ExampleSources sources)
     {
         var chosen = sources.OptionsOf(field).Take(Math.Max(1, field.MinItems ?? 1)).ToList();
         return chosen.Count == 0 ? null : new JsonArray([.. chosen.Select(option => JsonValue.Create(option.Id))]);
     }
 
-    internal override JsonNode? Fit(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
+    internal override JsonNode? ToStoredValue(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
 }

@@ -27,9 +27,9 @@ internal class NumberFieldKind : FieldKind
     {
         var number = value.GetValue<decimal>();
         if (input.Field.Min is { } min && number < min)
-            input.Refuse($"không được nhỏ hơn {InWords(min).Vi}.", $"must be at least {InWords(min).En}.");
+            input.Refuse($"không được nhỏ hơn {FormatLimit(min).Vi}.", $"must be at least {FormatLimit(min).En}.");
         if (input.Field.Max is { } max && number > max)
-            input.Refuse($"không được lớn hơn {InWords(max).Vi}.", $"must not be more than {InWords(max).En}.");
+            input.Refuse($"không được lớn hơn {FormatLimit(max).Vi}.", $"must not be more than {FormatLimit(max).En}.");
         foreach (var term in input.Field.NotBefore)
             if (term.Evaluate(input.Values).Number is { } least && number < least)
                 input.RefuseAsSubject(
@@ -43,14 +43,14 @@ internal class NumberFieldKind : FieldKind
                     $"({Numbers.Format(number).En}) must not be more than {input.NameOf(term).En} ({Numbers.Format(most).En})."
                 );
 
-        Text InWords(decimal limit) =>
+        Text FormatLimit(decimal limit) =>
             IsYear(input.Field) ? new(limit.ToString("0", CultureInfo.InvariantCulture)) : Numbers.Format(limit);
     }
 
     /// <summary>A year has no thousands separator.</summary>
     private static bool IsYear(Field field) => field is { Min: >= 1000, Max: < 10000 };
 
-    internal override JsonNode Invent(Field field, ExampleSources sources) =>
+    internal override JsonNode CreateExample(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(1, field.Min ?? 1), field.Max ?? decimal.MaxValue);
 
     protected static decimal? Read(Field field, JsonElement sent) => FieldConversion.NumberOf(sent, field.Whole);

@@ -33,7 +33,7 @@ internal sealed class RepeatFieldKind : FieldKind
                 $"the maximum is {Numbers.Format(FormReader.MaxRows).En} rows."
             );
         var rows = list.EnumerateArray()
-            .Select((row, i) => FieldConversion.Group(sent.Field.Fields, row, $"{sent.Path}[{i}].", sent.Errors))
+            .Select((row, i) => FieldConversion.ConvertGroup(sent.Field.Fields, row, $"{sent.Path}[{i}].", sent.Errors))
             .ToList();
         // Only the empty rows at the end are dropped, so that errors appear where the values were typed.
         while (rows.Count > 0 && rows[^1].Count == 0)
@@ -53,12 +53,12 @@ internal sealed class RepeatFieldKind : FieldKind
         input.CheckCount(rows.Count, new("dòng", "row"));
     }
 
-    internal override Text Missing(Text label) =>
+    internal override Text MissingValueError(Text label) =>
         new($"Đề nghị thêm ít nhất một dòng: {label.Vi}.", $"Add at least one row to “{label.En}”.");
 
-    internal override JsonNode Invent(Field field, ExampleSources sources) => FormExamples.Rows(field, sources);
+    internal override JsonNode CreateExample(Field field, ExampleSources sources) => FormExamples.Rows(field, sources);
 
-    internal override JsonNode? Fit(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
+    internal override JsonNode? ToStoredValue(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
 
     private static bool IsRow(JsonElement row) => row.ValueKind is JsonValueKind.Object or JsonValueKind.Null;
 

@@ -13,5 +13,5 @@ internal sealed class ScoresFieldKind : FieldKind
     internal override JsonNode? Convert(SentValue sent) =>
         TypedScores.Read(sent.Field, sent.Json, sent.Path, sent.Errors);
 
-    internal override JsonNode? Invent(Field field, ExampleSources sources) => null;
+    internal override JsonNode? CreateExample(Field field, ExampleSources sources) => null;
 }

@@ -13,16 +13,16 @@ internal sealed class YesNoFieldKind : FieldKind
     internal override JsonNode? Convert(SentValue sent) =>
         AnswerOf(sent.Json) ?? sent.Refuse("cần trả lời có hoặc không.", "choose yes or no.");
 
-    internal override Text Missing(Text label) => NotChosen(label);
+    internal override Text MissingValueError(Text label) => NotChosenError(label);
 
-    internal override JsonNode Invent(Field field, ExampleSources sources) => true;
+    internal override JsonNode CreateExample(Field field, ExampleSources sources) => true;
 
     private static bool? AnswerOf(JsonElement sent) =>
         sent.ValueKind switch
         {
             JsonValueKind.True => true,
             JsonValueKind.False => false,
-            JsonValueKind.String => FieldConversion.Raw(sent)?.Trim() switch
+            JsonValueKind.String => FieldConversion.GetStringOrNull(sent)?.Trim() switch
             {
                 "true" or "True" or "on" or "yes" => true,
                 "false" or "False" or "no" => false,

@@ -107,7 +107,7 @@ internal static class SittingActs
                 select new
                 {
                     item = turn.About(other.Id).KeyOf(work),
-                    way = ItemTreatments.Own,
+                    way = ItemTreatments.Separate,
                     form = "member-card",
                     @for = all - against,
                     against,

@@ -59,7 +59,7 @@ internal sealed class CaseChecks(Office office, CaseChange change)
         foreach (var (step, earlier) in before.Visits)
         {
             var now = after.Visits.GetValueOrDefault(step);
-            if (now?.Number == earlier.Number && FormFields.Differing(earlier.Data, now.Data) is [var field, ..])
+            if (now?.Number == earlier.Number && FormFields.FindDifferingIds(earlier.Data, now.Data) is [var field, ..])
                 Report("a correction vanishes", $"{step}.{field}");
         }
 

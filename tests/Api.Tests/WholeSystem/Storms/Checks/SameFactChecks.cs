@@ -119,7 +119,7 @@ internal sealed class SameFactChecks(Office office, TrackedCases cases)
         bool IsOfSameMeeting(Visit visit) =>
             visit.Body == own.Body
             && visit.EventDate == own.EventDate
-            && SameMeeting.Holds(correction.Before, visit.Data);
+            && SameMeeting.AreOneMeeting(correction.Before, visit.Data);
     }
 
     private bool IsCompared(CaseState @case, string step) =>

@@ -37,7 +37,7 @@ public sealed class PaperEntryCommands(
         if (state.IsRefused)
             return state.Refusal;
         var context = await views.ContextAsync(viewer, language, state.Value);
-        var form = await FormAsync(state.Value, request, context);
+        var form = await BuildFormAsync(state.Value, request, context);
         return form.ToView(demo.On, context);
     }
 
@@ -47,13 +47,13 @@ public sealed class PaperEntryCommands(
         if (state.IsRefused)
             return state.Refusal;
         var context = views.Context(viewer, Language.Vietnamese);
-        var form = await FormAsync(state.Value, request, context);
+        var form = await BuildFormAsync(state.Value, request, context);
         if (form.Errors() is { Count: > 0 } errors)
             return Refusal.Invalid(errors.ToImmutableSortedDictionary());
         var commands = form.Commands(Actors.FromViewer(viewer, state.Value.Organisation, context));
         var act = new ManyCommands(
             [.. commands.Select(command => (id, command))],
-            [TaskDraftStore.Dropping(id, DraftItem, viewer.Person)]
+            [TaskDraftStore.BuildDeleteCall(id, DraftItem, viewer.Person)]
         );
         return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(act));
     }
@@ -71,7 +71,7 @@ public sealed class PaperEntryCommands(
         return CaseCommands.Result(await runner.RunAsync(id, new ObjectToPaperEntry(reason) { By = by }, idempotency));
     }
 
-    public async Task<PaperEntryRequest> DraftAsync(Viewer viewer, CaseId id) =>
+    public async Task<PaperEntryRequest> FindDraftAsync(Viewer viewer, CaseId id) =>
         await drafts.FindAsync(id, DraftItem, viewer.Person) is { } draft
             ? draft.Data.Deserialize<PaperEntryRequest>()!
             : PaperEntryRequest.Empty;
@@ -92,7 +92,7 @@ public sealed class PaperEntryCommands(
             : found.State;
     }
 
-    private async Task<PaperEntryForm> FormAsync(CaseState state, PaperEntryRequest request, ViewContext context)
+    private async Task<PaperEntryForm> BuildFormAsync(CaseState state, PaperEntryRequest request, ViewContext context)
     {
         var arePapersChecked =
             Value.GetValue(request.Papers ?? CaseJson.Empty, PaperEntryRequest.Checked).YesNo == true;

@@ -10,9 +10,9 @@ namespace Procedures.Api.Application.Cases.WorkItems.FromPaper;
 /// <summary>Turns the engine's plan for an entry from paper into one form, its errors and its commands. Pure.</summary>
 internal sealed class PaperEntryForm(CaseState @case, Definition definition, PaperEntryRequest request, PaperPlan plan)
 {
-    private const string OfSteps = "steps",
-        OfPapers = "papers",
-        OfDossier = "dossier.";
+    private const string StepsPath = "steps",
+        PapersPath = "papers",
+        DossierPrefix = "dossier.";
 
     private static readonly Text NotOnPath = new(
         "Với nội dung đã nhập, hồ sơ không đi đến bước này. Đề nghị chọn lại bước cuối đã làm.",
@@ -48,31 +48,31 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     public OrderedDictionary<string, ImmutableArray<Text>> Errors()
     {
         var errors = new OrderedDictionary<string, ImmutableArray<Text>>();
-        var coveredPapers = plan.Papers.Select(line => OfDossier + line.Code).ToHashSet();
+        var coveredPapers = plan.Papers.Select(line => DossierPrefix + line.Code).ToHashSet();
         // a refused step may hide the later steps, so the path is checked only when no step is refused
         if (plan.Steps.All(step => step.Refusal is null) && DoneSteps.All(step => step.Item.Step != request.Until))
             errors["until"] = [NotOnPath];
         foreach (var step in plan.Steps)
         {
-            foreach (var (field, sentence) in Unanswered(step))
-                errors[$"{OfSteps}.{step.Item.Step}.{field}"] = [sentence];
+            foreach (var (field, sentence) in MissingAnswers(step))
+                errors[$"{StepsPath}.{step.Item.Step}.{field}"] = [sentence];
             if (step.Refusal is not { } refusal)
                 continue;
-            var ofStep = $"{OfSteps}.{step.Item.Step}";
+            var stepPath = $"{StepsPath}.{step.Item.Step}";
             if (refusal.Errors.IsEmpty)
-                errors[ofStep] = [refusal.Sentence];
+                errors[stepPath] = [refusal.Sentence];
             foreach (var (path, sentences) in refusal.Errors)
             {
-                if (!path.StartsWith(OfDossier, StringComparison.Ordinal))
-                    errors[$"{ofStep}.{path}"] = sentences;
+                if (!path.StartsWith(DossierPrefix, StringComparison.Ordinal))
+                    errors[$"{stepPath}.{path}"] = sentences;
                 // the checkbox confirms only the papers that this form lists, so any other missing paper is an error of
                 // the step
                 else if (coveredPapers.Add(path))
-                    errors[ofStep] = [.. errors.GetValueOrDefault(ofStep, []), .. sentences];
+                    errors[stepPath] = [.. errors.GetValueOrDefault(stepPath, []), .. sentences];
             }
         }
         if (!plan.Papers.IsEmpty && Value.GetValue(Papers, PaperEntryRequest.Checked).YesNo != true)
-            errors[$"{OfPapers}.{PaperEntryRequest.Checked}"] = [PapersUnchecked];
+            errors[$"{PapersPath}.{PaperEntryRequest.Checked}"] = [PapersUnchecked];
         return errors;
     }
 
@@ -80,7 +80,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     /// The plan suggests the first person and the first outcome. If there are several, the officer must still choose
     /// one.
     /// </summary>
-    private IEnumerable<(string Field, Text Sentence)> Unanswered(PaperStep step)
+    private IEnumerable<(string Field, Text Sentence)> MissingAnswers(PaperStep step)
     {
         if (step.Command is null)
             yield break;
@@ -102,7 +102,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     {
         var scans =
             from line in ScannedLines()
-            let files = Value.GetValue(Papers, FieldOf(line)).Items.Select(file => file.Print()).ToImmutableArray()
+            let files = Value.GetValue(Papers, ScanFieldId(line)).Items.Select(file => file.Print()).ToImmutableArray()
             where !files.IsEmpty
             select new AddScans(new(line.Code), files) { By = officer };
         return DoneSteps.Select(step => (Command)step.Command!).Concat(scans);
@@ -127,7 +127,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         var outcome = Value.TextAt(step.Form, PaperEntry.Outcome);
         var fields = task
             .Form.Fields.Where(field => (field.OnlyWith ?? outcome) == outcome)
-            .Select(field => AsAsked(field, step, context));
+            .Select(field => AdaptToPaperEntry(field, step, context));
         return new(
             task.Step,
             [.. fields],
@@ -137,7 +137,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     }
 
     /// <summary>A value that an earlier step of this entry will give need not be typed again.</summary>
-    private FieldView AsAsked(FieldView field, PaperStep step, ViewContext context)
+    private FieldView AdaptToPaperEntry(FieldView field, PaperStep step, ViewContext context)
     {
         field = field with
         {
@@ -171,7 +171,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
 
     private ImmutableArray<Field> PaperFields()
     {
-        var scans = ScannedLines().Select(line => new Field(FieldOf(line), FieldType.File, line.Name));
+        var scans = ScannedLines().Select(line => new Field(ScanFieldId(line), FieldType.File, line.Name));
         if (plan.Papers.IsEmpty)
             return [.. scans];
         var question = new Text(
@@ -194,7 +194,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         where !line.Class.IsNeedToKnow()
         where
             DoneSteps.Any(step =>
-                step.Offer.Step!.Dossier.Any(own => own.Code == line.Code)
+                step.Offer.Step!.Dossier.Any(needed => needed.Code == line.Code)
                 && !step.Offer.PapersNotNeeded.Contains(line.Code)
             )
         select line;
@@ -202,5 +202,5 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     /// <summary>
     /// Uses the paper's position, because its code has characters that are not allowed in a field path.
     /// </summary>
-    private string FieldOf(DossierLine line) => $"scan{definition.Dossier.IndexOf(line)}";
+    private string ScanFieldId(DossierLine line) => $"scan{definition.Dossier.IndexOf(line)}";
 }

@@ -26,7 +26,7 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
     )
     {
         var context = views.Context(viewer, language);
-        var papers = await TryAsync(rows, context);
+        var papers = await DryRunPapersAsync(rows, context);
         var previewed = new List<PreviewedPaper>();
         foreach (
             var list in papers
@@ -59,12 +59,12 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
     {
         var context = views.Context(viewer, language);
         var previewed = new List<PreviewedPaper>();
-        foreach (var line in await TryAsync(lines, context))
+        foreach (var line in await DryRunPapersAsync(lines, context))
             previewed.Add(await PrintAsync(line, blank => TypedTexts.IsOfMeeting(blank.Id), context));
         return previewed;
     }
 
-    private async Task<List<PaperOfRow>> TryAsync(
+    private async Task<List<PaperOfRow>> DryRunPapersAsync(
         IEnumerable<(WorkItemKey Key, CompleteRequest Request)> rows,
         ViewContext context
     )
@@ -72,10 +72,10 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         var previewed = rows.Take(MaxRows).ToArray();
         await cases.ReadAheadAsync(context.Viewer.ForReads(), [.. previewed.Select(row => row.Key)]);
         var papers = new List<PaperOfRow>();
-        foreach (var (key, step) in await previews.TryRowsAsync(previewed, context))
+        foreach (var (key, step) in await previews.DryRunRowsAsync(previewed, context))
             papers.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
-        var ofOneCase = papers.Where(row => !row.Paper.Definition.List);
-        await printer.ReadAheadAsync([.. ofOneCase.Select(row => (row.Paper, row.Step.Case))], context.Now);
+        var singleCasePapers = papers.Where(row => !row.Paper.Definition.List);
+        await printer.ReadAheadAsync([.. singleCasePapers.Select(row => (row.Paper, row.Step.Case))], context.Now);
         return papers;
     }
 

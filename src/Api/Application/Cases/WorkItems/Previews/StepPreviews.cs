@@ -17,7 +17,7 @@ namespace Procedures.Api.Application.Cases.WorkItems.Previews;
 /// <param name="Stretches">its text, split at the free passages</param>
 public sealed record PreviewedPaper(PrintedPaperView Printed, ImmutableArray<PaperSegment> Stretches)
 {
-    public IEnumerable<FreePassage> Passages => Stretches.Select(period => period.Passage).OfType<FreePassage>();
+    public IEnumerable<FreePassage> Passages => Stretches.Select(segment => segment.Passage).OfType<FreePassage>();
 
     /// <summary>Empty while the form is unfinished, because it is not known yet what will be missing.</summary>
     public IReadOnlyList<PaperBlank> Blanks { get; init; } = [];
@@ -70,8 +70,8 @@ public sealed class StepPreviews(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return new([], Refusal.AlreadyDone);
         var context = views.Context(viewer, language);
-        var (accepted, refusal) = await commands.TryAsync(viewer, key, request);
-        var sent = accepted is null ? null : await AsSentAsync(open, accepted, context);
+        var (accepted, refusal) = await commands.DryRunAsync(viewer, key, request);
+        var sent = accepted is null ? null : await PreviewAcceptedAsync(open, accepted, context);
         var previewed = sent is null ? [] : await PrintAsync(sent, context);
         if (sent is not null && !await IsIssuedNationallyAsync(open, accepted!))
             return new(previewed, refusal);
@@ -92,7 +92,7 @@ public sealed class StepPreviews(
     {
         var item = ready.Case.State.WorkItems[ready.Work.Item];
         var context = views.Context(viewer, language);
-        var sent = After(ready.Case, item, ready.Accepted.Events, isSketch: false, context);
+        var sent = PreviewAfterEvents(ready.Case, item, ready.Accepted.Events, isSketch: false, context);
         return new(await PrintAsync(sent, context), Refusal: null);
     }
 
@@ -100,7 +100,7 @@ public sealed class StepPreviews(
     /// Dry-runs the rows of a sheet in order, and skips rows that are no longer open. The sheet counts its quota over
     /// all rows, so that is not checked here.
     /// </summary>
-    internal async Task<List<(WorkItemKey Key, PreviewedStep Step)>> TryRowsAsync(
+    internal async Task<List<(WorkItemKey Key, PreviewedStep Step)>> DryRunRowsAsync(
         IEnumerable<(WorkItemKey Key, CompleteRequest Request)> requests,
         ViewContext context
     )
@@ -116,7 +116,7 @@ public sealed class StepPreviews(
                 (row.Open.State, CompleteRequests.ToCommandWithPassages(row.Open, row.Request, context))
             ),
         ]);
-        var sentEvents = await EventsAsync(decisions);
+        var sentEvents = await EventsWithConfirmationAsync(decisions);
 
         var tried = new List<(WorkItemKey, PreviewedStep)>();
         foreach (var ((key, request, open), events) in rows.Zip(sentEvents))
@@ -124,7 +124,7 @@ public sealed class StepPreviews(
                 (
                     key,
                     events is { } sent
-                        ? After(open.Case, open.Item, sent, isSketch: false, context)
+                        ? PreviewAfterEvents(open.Case, open.Item, sent, isSketch: false, context)
                         : await SketchAsync(open, request, context)
                 )
             );
@@ -140,7 +140,7 @@ public sealed class StepPreviews(
     )
     {
         var content = await printer.PrintAsync(paper, step.Case, context.Viewer, rows: rows);
-        var printed = papers.View(paper, content, step.Case, context) with
+        var printed = papers.ViewOf(paper, content, step.Case, context) with
         {
             DeferredMissingSigns = new(() => PrintedLetters.MissingIn(content.Html)),
         };
@@ -155,18 +155,18 @@ public sealed class StepPreviews(
         return previewed;
     }
 
-    private async Task<PreviewedStep?> AsSentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
-        await EventsAsync([accepted]) is [{ } events]
-            ? After(open.Case, open.Item, events, isSketch: false, context)
+    private async Task<PreviewedStep?> PreviewAcceptedAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
+        await EventsWithConfirmationAsync([accepted]) is [{ } events]
+            ? PreviewAfterEvents(open.Case, open.Item, events, isSketch: false, context)
             : null;
 
     private async Task<PreviewedStep> SketchAsync(FoundWorkItem open, CompleteRequest request, ViewContext context)
     {
         var completion = await unfinished.AsCompletedAsync(open, request, context);
-        return After(open.Case, open.Item, [completion], isSketch: true, context);
+        return PreviewAfterEvents(open.Case, open.Item, [completion], isSketch: true, context);
     }
 
-    private static PreviewedStep After(
+    private static PreviewedStep PreviewAfterEvents(
         FoundCase found,
         WorkItem item,
         ImmutableArray<CaseEvent> events,
@@ -186,7 +186,7 @@ public sealed class StepPreviews(
     {
         if (
             request.Passages is not null
-            || await commands.DraftedAsync(viewer, key) is not { Passages: { Count: > 0 } saved } drafted
+            || await commands.RequestFromDraftAsync(viewer, key) is not { Passages: { Count: > 0 } saved } drafted
             || await PreviewAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } sent
         )
             return request;
@@ -240,7 +240,7 @@ public sealed class StepPreviews(
 
     /// <summary>Minutes that wait for a second person are shown as they will be once confirmed.</summary>
     /// <returns>the events of each decision; null if it or its confirmation is refused</returns>
-    private async Task<ImmutableArray<CaseEvent>?[]> EventsAsync(IReadOnlyList<Decision> decisions)
+    private async Task<ImmutableArray<CaseEvent>?[]> EventsWithConfirmationAsync(IReadOnlyList<Decision> decisions)
     {
         var events = decisions.Select(decision => (decision as Accepted)?.Events).ToArray();
         var waiting = decisions

@@ -22,7 +22,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
     {
         var definition = open.Case.Definition;
         var step = StepDay.AddTo(definition.Step(open.Item.Step), definition);
-        var data = FormReader.Readable(step, request.Data ?? CaseJson.Empty);
+        var data = FormReader.ReadWithoutChecks(step, request.Data ?? CaseJson.Empty);
         data = await WithoutHiddenMembersAsync(step.Fields, data, context);
 
         var partsLeft = step.Parts.SkipWhile(part => open.Item.Part is { } due && part.Id != due).ToList();
@@ -56,7 +56,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
 
     /// <summary>The committee's body that the workflow names for a vote; null for any other step.</summary>
     private async Task<Seat?> VotingBodyAsync(FoundWorkItem open, HumanStep step) =>
-        WaitingVote.IsAt(step) ? (await dryRuns.VotesAsync([(open.State, open.Item)]))[0].Seat : null;
+        WaitingVote.IsCommitteeVote(step) ? (await dryRuns.VotesAsync([(open.State, open.Item)]))[0].Seat : null;
 
     /// <summary>Nobody has checked the typed ids, so the paper names only members whom the viewer could look up anyway.</summary>
     private async Task<JsonElement> WithoutHiddenMembersAsync(

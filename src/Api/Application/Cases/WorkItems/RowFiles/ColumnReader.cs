@@ -11,8 +11,8 @@ namespace Procedures.Api.Application.Cases.WorkItems.RowFiles;
 internal sealed class ColumnReader(FieldView column, DateOnly today)
 {
     private const int YearsAhead = 50;
-    private static readonly string[] Yes = ["co", "x", "1", "yes", "y", "true", "dung"];
-    private static readonly string[] No = ["khong", "0", "no", "n", "false", "sai"];
+    private static readonly string[] YesWords = ["co", "x", "1", "yes", "y", "true", "dung"];
+    private static readonly string[] NoWords = ["khong", "0", "no", "n", "false", "sai"];
 
     private readonly ILookup<string, OptionView> options = column.Choices.ToLookup(option =>
         CellText.Key(option.Label)
@@ -26,8 +26,8 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
         return column.Type switch
         {
             FieldType.Date when DayOf(cell) is { } day => day.ToIso(),
-            FieldType.YesNo when Yes.Contains(CellText.Key(text)) => true,
-            FieldType.YesNo when No.Contains(CellText.Key(text)) => false,
+            FieldType.YesNo when YesWords.Contains(CellText.Key(text)) => true,
+            FieldType.YesNo when NoWords.Contains(CellText.Key(text)) => false,
             FieldType.Choice or FieldType.Member or FieldType.Organisation => ReadChoice(text),
             FieldType.MultiChoice => ReadMultiChoice(text),
             // a number cell has a decimal comma, and only a text cell is written in the reader's language
@@ -41,8 +41,8 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
     private JsonValue AsNumber(string text)
     {
         var isNumber = decimal.TryParse(text, NumberStyles.Float, Vietnamese.Culture, out var number);
-        var isUnclear = isNumber && TypedNumber.Read(text, column.Language, column.Whole) != number;
-        return isUnclear ? JsonValue.Create(number) : JsonValue.Create(text);
+        var wouldBeMisread = isNumber && TypedNumber.Read(text, column.Language, column.Whole) != number;
+        return wouldBeMisread ? JsonValue.Create(number) : JsonValue.Create(text);
     }
 
     private DateOnly? DayOf(Cell cell) => DayCells.Read(cell, column.Future ? today.AddYears(YearsAhead) : today);
@@ -58,9 +58,9 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
 
     private JsonArray? ReadMultiChoice(string text)
     {
-        if (Find(text) is { } only)
+        if (FindOptionId(text) is { } only)
             return new(only);
-        if (No.Contains(CellText.Key(text)))
+        if (NoWords.Contains(CellText.Key(text)))
             return null;
         var parts = text.Split(
             [";", ", ", "+"],
@@ -72,10 +72,10 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
     /// <summary>
     /// An unknown "12" gets a question mark, so that the form does not read it as the id of a member or row.
     /// </summary>
-    private string ReadChoice(string text) => Find(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
+    private string ReadChoice(string text) => FindOptionId(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
 
     /// <summary>Finds an option by its label. Accents and case matter only between options that differ in nothing else.</summary>
-    private string? Find(string text)
+    private string? FindOptionId(string text)
     {
         if (!options.Contains(CellText.Key(text)) && TypedNumber.Read(text, column.Language) is { } number)
             text = Value.Of(number).Print();

@@ -38,8 +38,8 @@ public static class RowImport
     )
     {
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.ReadOnly || column == repeat.KeyColumn)];
-        FieldView[] names = [.. NameColumns(repeat)];
-        string[] labels = [.. columns.Concat(names).Select(column => column.Label)];
+        FieldView[] nameColumns = [.. NameColumns(repeat)];
+        string[] labels = [.. columns.Concat(nameColumns).Select(column => column.Label)];
         var (table, refusal) = await LabelledTable.ReadAsync(file, labels, FormReader.MaxRows, Draft.MaxBytes);
         if (table is null)
             return refusal!;
@@ -55,7 +55,7 @@ public static class RowImport
         }
 
         var rows = formRows.DeepClone().AsArray();
-        foreach (var (index, column) in names.Index())
+        foreach (var (index, column) in nameColumns.Index())
         {
             if (table.Column(columns.Length + index) is not { } cells)
                 continue;
@@ -107,7 +107,7 @@ public static class RowImport
             select (inFile.Row, inFile.Name, Key: listed[key.Id], Listed: listedName);
         if (mismatches.ToArray() is not [var first, ..] all)
             return null;
-        var numbers = NumbersOf(all.Select(mismatch => mismatch.Row));
+        var numbers = FormatRowNumbers(all.Select(mismatch => mismatch.Row));
         return new(
             $"Dòng {numbers} của tệp: “{column.Label}” không khớp với “{key.Label}”. "
                 + $"Trong danh sách, {first.Key} là {first.Listed}; tệp ghi {first.Name}.",
@@ -120,20 +120,20 @@ public static class RowImport
 
     private static Text? ReadColumn(FieldView column, Cell[] cells, JsonObject[] rows, DateOnly today)
     {
-        var monthFirst = column.Type == FieldType.Date ? DayCells.FindMonthFirst(cells, today) : -1;
-        if (monthFirst >= 0)
+        var monthFirstIndex = column.Type == FieldType.Date ? DayCells.FindMonthFirst(cells, today) : -1;
+        if (monthFirstIndex >= 0)
             return new(
-                $"Dòng {rows[monthFirst][FileRow]} của tệp ghi tháng trước ngày: {cells[monthFirst].Text}. Đề nghị ghi cả cột “{column.Label}” theo ngày/tháng/năm.",
-                $"Row {rows[monthFirst][FileRow]} of the file has the month first: {cells[monthFirst].Text}. Write all of “{column.Label}” as day/month/year."
+                $"Dòng {rows[monthFirstIndex][FileRow]} của tệp ghi tháng trước ngày: {cells[monthFirstIndex].Text}. Đề nghị ghi cả cột “{column.Label}” theo ngày/tháng/năm.",
+                $"Row {rows[monthFirstIndex][FileRow]} of the file has the month first: {cells[monthFirstIndex].Text}. Write all of “{column.Label}” as day/month/year."
             );
         var reader = new ColumnReader(column, today);
-        var longest = column.Type == FieldType.Text ? FormReader.TextLength : FormReader.LongTextLength;
+        var maxLength = column.Type == FieldType.Text ? FormReader.TextLength : FormReader.LongTextLength;
         foreach (var (row, cell) in rows.Zip(cells))
         {
-            if (cell.Text.Length > longest)
+            if (cell.Text.Length > maxLength)
                 return new(
-                    $"Dòng {row[FileRow]} của tệp, cột “{column.Label}”: dài quá {longest} ký tự.",
-                    $"Row {row[FileRow]} of the file, column “{column.Label}”: longer than {longest} characters."
+                    $"Dòng {row[FileRow]} của tệp, cột “{column.Label}”: dài quá {maxLength} ký tự.",
+                    $"Row {row[FileRow]} of the file, column “{column.Label}”: longer than {maxLength} characters."
                 );
             // as a text, the error of a formula would pass every check
             if (cell.Kind == CellKind.Error)
@@ -166,12 +166,12 @@ public static class RowImport
         var byKey = rows.OfType<JsonObject>().ToLookup(row => KeyIn(row, key));
         var inFile = fileRows.ToLookup(row => KeyIn(row, key));
         var unmatched = fileRows.Where(row => byKey[KeyIn(row, key)].Count() != 1).ToArray();
-        if (NumbersOf(unmatched) is { Length: > 0 } unknown)
+        if (FormatRowNumbers(unmatched) is { Length: > 0 } unknown)
             return new(
                 $"Dòng {unknown} của tệp: “{key.Label}” để trống hoặc không có trong danh sách.",
                 $"{Plural.Word(unmatched.Length, "Row")} {unknown} of the file: “{key.Label}” is empty, or is not on the list."
             );
-        if (NumbersOf(inFile.Where(same => same.Count() > 1).SelectMany(same => same)) is { Length: > 0 } repeated)
+        if (FormatRowNumbers(inFile.Where(same => same.Count() > 1).SelectMany(same => same)) is { Length: > 0 } repeated)
             return new(
                 $"Dòng {repeated} của tệp: trùng “{key.Label}”.",
                 $"Rows {repeated} of the file: “{key.Label}” is repeated."
@@ -185,7 +185,7 @@ public static class RowImport
         return null;
     }
 
-    private static string NumbersOf(IEnumerable<JsonObject> rows) =>
+    private static string FormatRowNumbers(IEnumerable<JsonObject> rows) =>
         string.Join(
             ", ",
             rows.Take(MaxRowsNamed + 1).Select((row, index) => index < MaxRowsNamed ? $"{row[FileRow]}" : "…")

@@ -9,10 +9,10 @@ namespace Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 internal sealed class ArrowRoutes
 {
     /// <summary>The minimum gap between two columns.</summary>
-    public const int LeastGutter = 21;
+    public const int MinGutter = 21;
 
     /// <summary>Arrows leave and arrive this far below the top of a card.</summary>
-    public const int Anchor = DiagramCard.LeastHeight / 2;
+    public const int Anchor = DiagramCard.MinHeight / 2;
 
     /// <summary>An arrow that runs back to the left does so at least this far above a row.</summary>
     public const int Channel = 10;
@@ -21,7 +21,7 @@ internal sealed class ArrowRoutes
     private const int HeadRoom = 12;
 
     private const int TrackWidth = 5;
-    private const int TracksInLeastGutter = 2;
+    private const int TracksInMinGutter = 2;
 
     private readonly StepGrid grid;
     private readonly List<GridRow> rows;
@@ -39,7 +39,7 @@ internal sealed class ArrowRoutes
         Course[] courses = [.. grid.Links.Select(CourseOf).OfType<Course>()];
         lanes = Tracks.Assign(courses.SelectMany(course => new[] { course.First, course.Last }).OfType<ArrowPiece>());
         levels = Tracks.Assign(courses.Select(course => course.Channel).OfType<ArrowPiece>());
-        Gutter = LeastGutter + TrackWidth * Math.Max(0, lanes.Values.DefaultIfEmpty().Max() + 1 - TracksInLeastGutter);
+        Gutter = MinGutter + TrackWidth * Math.Max(0, lanes.Values.DefaultIfEmpty().Max() + 1 - TracksInMinGutter);
     }
 
     /// <summary>The gap between two columns that all tracks need.</summary>
@@ -58,7 +58,7 @@ internal sealed class ArrowRoutes
         var (kind, _, source, target) = link;
         var start =
             kind == LinkKind.Branch
-                ? new Spot(leftOf(source.Column), topOf(source.Row) + DiagramCard.LeastHeight - Channel)
+                ? new Spot(leftOf(source.Column), topOf(source.Row) + DiagramCard.MinHeight - Channel)
                 : new Spot(leftOf(source.Column + 1) - Gutter, topOf(source.Row) + Anchor);
         var end = new Spot(leftOf(target.Column), topOf(target.Row) + Anchor);
         if (CourseOf(link) is not var (first, channel, last))

@@ -51,7 +51,7 @@ public sealed record DiagramArrow(Line Line, IReadOnlyList<Spot> Points, bool Is
 
 public sealed record DiagramCard(string Id, string Number, FlowchartNote Note, Bounds Box)
 {
-    public const int LeastHeight = 44;
+    public const int MinHeight = 44;
     public const int Padding = 8;
 
     /// <summary>The first line of the name begins after the icon.</summary>

@@ -4,14 +4,14 @@ namespace Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 internal sealed class DiagramLayout
 {
     public const int RowGap = 12;
-    private const int Left = ArrowRoutes.LeastGutter + 3;
-    private const int LeastColumnWidth = 150;
+    private const int LeftMargin = ArrowRoutes.MinGutter + 3;
+    private const int MinColumnWidth = 150;
     private const int BandPadding = 6;
     private const int BandGap = 4;
     private const int ChipGap = 2;
 
     /// <summary>A chip is a link, so a finger must be able to hit it.</summary>
-    private const int LeastChipHeight = 25;
+    private const int MinChipHeight = 25;
 
     /// <summary>A label with more lines would be higher than its row.</summary>
     private const int MaxLabelLines = 3;
@@ -30,8 +30,8 @@ internal sealed class DiagramLayout
     {
         this.chart = chart;
         this.width = width;
-        var columns = (width - Left) / LeastColumnWidth;
-        columnWidth = (width - Left) / columns;
+        var columns = (width - LeftMargin) / MinColumnWidth;
+        columnWidth = (width - LeftMargin) / columns;
         grid = new(chart.Tree, columns, id => chart.IsUnfolded(id, unfolding));
         stepChips = new(chart, grid, unfolding);
         Routes = new(grid, LeftOf, row => tops[row]);
@@ -48,7 +48,7 @@ internal sealed class DiagramLayout
 
     private int CardWidth => columnWidth - Routes.Gutter;
 
-    private int LeftOf(int column) => Left + column * columnWidth;
+    private int LeftOf(int column) => LeftMargin + column * columnWidth;
 
     /// <returns>the lower edge of the band</returns>
     private int PlaceBand(IGrouping<int, GridRow> rows, int top)
@@ -60,7 +60,7 @@ internal sealed class DiagramLayout
         var limits = grid
             .Links.Where(link => link.To.Row == rows.First() && link.From.Row.Band < rows.Key)
             .Select(link => LeftOf(link.From.Column + 1));
-        var titleLines = TextMetrics.Name.Wrap(title, limits.Append(width).Min() - Left);
+        var titleLines = TextMetrics.Name.Wrap(title, limits.Append(width).Min() - LeftMargin);
         var y = top + BandPadding + titleLines.Count * Diagram.LineHeight;
         foreach (var row in rows)
         {
@@ -76,11 +76,11 @@ internal sealed class DiagramLayout
     /// <returns>the lower edge of the card or of its last chip</returns>
     private int PlaceCell(GridCell cell)
     {
-        var place = new Bounds(LeftOf(cell.Column), tops[cell.Row], CardWidth, DiagramCard.LeastHeight);
+        var place = new Bounds(LeftOf(cell.Column), tops[cell.Row], CardWidth, DiagramCard.MinHeight);
         var card = StepCards.Build(chart.Definition, cell.Step, chart.Notes[cell.Step.Id], place, chart.Context);
         cards.Add(card);
         var y = card.Box.Bottom;
-        foreach (var chip in stepChips.Under(cell))
+        foreach (var chip in stepChips.ChipsUnder(cell))
         {
             var lines = TextMetrics.Small.Wrap(chip.Text, CardWidth - 2 * DiagramChip.Padding);
             var box = ChipAround(lines) with { X = place.X, Y = y + ChipGap };
@@ -93,7 +93,7 @@ internal sealed class DiagramLayout
     /// <summary>The name of the outcome is shown on its arrow, just before the side path.</summary>
     private DiagramChip LabelOn(GridLink link)
     {
-        var chip = stepChips.On(link);
+        var chip = stepChips.ChipOn(link);
         var room = CardWidth - ArrowRoutes.Channel - 2 * DiagramChip.Padding;
         var lines = TextMetrics.Small.Wrap(chip.Text, room, MaxLabelLines);
         var size = ChipAround(lines);
@@ -105,7 +105,7 @@ internal sealed class DiagramLayout
     private static Bounds ChipAround(List<string> lines)
     {
         var textWidth = lines.Select(TextMetrics.Small.WidthOf).DefaultIfEmpty().Max();
-        var height = Math.Max(LeastChipHeight, lines.Count * Diagram.LineHeight + ChipGap);
+        var height = Math.Max(MinChipHeight, lines.Count * Diagram.LineHeight + ChipGap);
         return new(0, 0, textWidth + 2 * DiagramChip.Padding, height);
     }
 

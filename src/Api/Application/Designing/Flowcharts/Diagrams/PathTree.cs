@@ -42,7 +42,7 @@ internal sealed class PathTree
     private List<string> Walk(string first)
     {
         var trunk = new List<string>();
-        for (var id = first; id is not null && visited.Add(id); id = After(id))
+        for (var id = first; id is not null && visited.Add(id); id = NextInNumbering(id))
         {
             if (definition.Nodes.ContainsKey(id))
                 trunk.Add(id);
@@ -58,7 +58,7 @@ internal sealed class PathTree
     /// <summary>
     /// Returns the next step in the numbering. The start has no number, and leads to the first numbered step.
     /// </summary>
-    private string? After(string id) =>
+    private string? NextInNumbering(string id) =>
         numbered.TryGetValue(id, out var place) ? place.Step.Next : numbered.Keys.FirstOrDefault();
 
     /// <summary>

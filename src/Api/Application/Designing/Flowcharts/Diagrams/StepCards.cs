@@ -34,7 +34,7 @@ internal static class StepCards
             Icon = StepKinds.Find(step.Node.TypeName)?.Icon ?? "circle",
             NameLines = TextMetrics.Name.Wrap(context.Say(step.Node.Label), room, firstIndent: DiagramCard.IconIndent),
             CaptionLines = TextMetrics.Small.Wrap(
-                StepWords.Joined(who, details, condition, Answer(definition, step, context)),
+                StepWords.JoinParts(who, details, condition, StraightOutcomeLabel(definition, step, context)),
                 room
             ),
             NoteLines = TextMetrics.Name.Wrap(note.Note, room),
@@ -63,7 +63,7 @@ internal static class StepCards
     /// Names the outcome of the straight arrow if the step is a decision or a switch, or if it is not the step's first
     /// outcome.
     /// </summary>
-    private static string Answer(Definition definition, PathStep step, ViewContext context)
+    private static string StraightOutcomeLabel(Definition definition, PathStep step, ViewContext context)
     {
         if (step.Straight is not { } straight || step.Node is FlowFork)
             return "";
@@ -74,7 +74,7 @@ internal static class StepCards
     private static string TimeOrKind(Node node, ViewContext context) =>
         node switch
         {
-            HumanStep step => StepWords.Time(step, context),
+            HumanStep step => StepWords.DescribeTimeLimit(step, context),
             { MailsTo.IsEmpty: false } => context.Say("thư", "email"),
             { Holds: true } => context.Say("chờ", "wait"),
             _ => "",

@@ -10,18 +10,18 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
     private readonly ViewContext context = chart.Context;
     private readonly HashSet<Line> arrows = [.. grid.Links.Select(link => link.Line)];
 
-    public DiagramChip[] Under(GridCell cell)
+    public DiagramChip[] ChipsUnder(GridCell cell)
     {
         var step = cell.Step;
         var exits = step.Jumps.Where(exit => exit.Line is null || !arrows.Contains(exit.Line)).ToArray();
-        var jumps = exits.Select(exit => Jump(step, exit)).ToArray();
+        var jumps = exits.Select(exit => JumpChip(step, exit)).ToArray();
         // the last step of a parallel branch always shows where the case goes on
         var goesOnByChip = step.Straight is null && exits.Any(exit => exit.Port == step.FirstPort);
         var onward = goesOnByChip ? jumps[..1] : [];
-        return [.. onward, .. Folded(cell, jumps[onward.Length..])];
+        return [.. onward, .. WithFoldChip(cell, jumps[onward.Length..])];
     }
 
-    private DiagramChip[] Folded(GridCell cell, DiagramChip[] jumps)
+    private DiagramChip[] WithFoldChip(GridCell cell, DiagramChip[] jumps)
     {
         var step = cell.Step;
         if (!step.CanFold || (step.Branches.Count == 0 && jumps.Length <= 1))
@@ -34,7 +34,7 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
         return [new(fold, step.Id) { Unfolding = unfolding.Without(step) }, .. jumps];
     }
 
-    public DiagramChip On(GridLink link) =>
+    public DiagramChip ChipOn(GridLink link) =>
         new(BranchName(link.From.Step, link.Line.Port), link.Line.To)
         {
             Arrow = link.Line,
@@ -55,7 +55,7 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
         return $"↳ {OutcomeName(step, exit.Port)}: {length}";
     }
 
-    private DiagramChip Jump(PathStep step, StepExit exit)
+    private DiagramChip JumpChip(PathStep step, StepExit exit)
     {
         var taken = chart.TakenTarget(step, exit);
         var target = chart.Tree.Steps[taken ?? exit.Targets[0]];

@@ -69,7 +69,7 @@ internal sealed class StepGrid
         [
             Link(step.Straight, to => to.Row == cell.Row ? LinkKind.Next : LinkKind.Wrap),
             .. step.Branches.Select(branch => Link(branch.Exit, _ => LinkKind.Branch)),
-            Link(usual, to => Rejoining(step, to)),
+            Link(usual, to => RejoinKind(step, to)),
         ];
         return links.OfType<GridLink>();
 
@@ -84,7 +84,7 @@ internal sealed class StepGrid
     /// <summary>
     /// The end of a side path gets an arrow if it leads to the rest of the row that it left, or to the step after that row.
     /// </summary>
-    private LinkKind? Rejoining(PathStep end, GridCell to)
+    private LinkKind? RejoinKind(PathStep end, GridCell to)
     {
         if (!origins.TryGetValue(end, out var origin))
             return null;

@@ -12,16 +12,16 @@ internal sealed class TextMetrics(double size)
     public static readonly TextMetrics Name = new(12 * BoldWidening);
     public static readonly TextMetrics Small = new(11);
 
-    public int WidthOf(string text) => (int)Math.Ceiling(size * text.Sum(ShareOf));
+    public int WidthOf(string text) => (int)Math.Ceiling(size * text.Sum(RelativeWidthOf));
 
-    /// <summary>With more than <paramref name="mostLines"/>, the last line ends in an ellipsis.</summary>
-    public List<string> Wrap(string text, int width, int mostLines = MaxLines, int firstIndent = 0)
+    /// <summary>With more than <paramref name="maxLines"/>, the last line ends in an ellipsis.</summary>
+    public List<string> Wrap(string text, int width, int maxLines = MaxLines, int firstIndent = 0)
     {
         var lines = new List<string>();
         var rest = text.ReplaceLineEndings(" ").Trim();
         for (var room = width - firstIndent; WidthOf(rest) > room; room = width)
         {
-            if (lines.Count + 1 == mostLines)
+            if (lines.Count + 1 == maxLines)
                 return [.. lines, rest[..LettersWithin(rest, room - WidthOf("…"))].TrimEnd() + "…"];
             var length = LettersWithin(rest, room);
             var space = rest.LastIndexOf(' ', length);
@@ -41,7 +41,7 @@ internal sealed class TextMetrics(double size)
     }
 
     /// <summary>The width of a letter, relative to the size of the font.</summary>
-    private static double ShareOf(char letter) =>
+    private static double RelativeWidthOf(char letter) =>
         letter switch
         {
             _ when " iìíỉĩịjlI.,:;'".Contains(letter) => 0.29,

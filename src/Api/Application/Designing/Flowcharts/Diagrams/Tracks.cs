@@ -7,7 +7,7 @@ internal sealed record ArrowPiece(int Corridor, int From, int To, string Key)
 {
     public int Length => Math.Abs(To - From);
 
-    public bool Meets(ArrowPiece other) =>
+    public bool Overlaps(ArrowPiece other) =>
         Corridor == other.Corridor
         && Math.Min(From, To) <= Math.Max(other.From, other.To)
         && Math.Min(other.From, other.To) <= Math.Max(From, To);
@@ -22,7 +22,7 @@ internal static class Tracks
         var tracks = new Dictionary<ArrowPiece, int>();
         foreach (var bundle in bundles.OrderBy(bundle => bundle.Max(piece => piece.Length)))
         {
-            var taken = tracks.Where(other => bundle.Any(other.Key.Meets)).Select(other => other.Value).ToHashSet();
+            var taken = tracks.Where(other => bundle.Any(other.Key.Overlaps)).Select(other => other.Value).ToHashSet();
             var track = Enumerable.Range(0, taken.Count + 1).First(candidate => !taken.Contains(candidate));
             foreach (var piece in bundle)
                 tracks[piece] = track;

@@ -41,7 +41,7 @@ internal static partial class BlankMarks
 
     public static string AddTo(string template, string text)
     {
-        var repeats = 0;
+        var repeatDepth = 0;
         var dottedLines = 0;
         return Token().Replace(text, MarkToken);
 
@@ -49,21 +49,21 @@ internal static partial class BlankMarks
         {
             var path = token.Groups["path"].Value;
             if (token.Groups["otherwise"] is { Success: true, Value: var dots })
-                return $"{{{{#if {path}}}}}{Field(path)}{{{{else}}}}{Around(Missing, path, dots)}{{{{/if}}}}";
+                return $"{{{{#if {path}}}}}{MarkField(path)}{{{{else}}}}{WrapInMarks(Missing, path, dots)}{{{{/if}}}}";
             if (path is not ("" or "else"))
-                return Field(path);
+                return MarkField(path);
             if (token.Groups["dots"].Success)
-                return Around(Literal, $"{template}:{++dottedLines}", token.Value);
+                return WrapInMarks(Literal, $"{template}:{++dottedLines}", token.Value);
             if (token.Groups["repeat"] is { Success: true, Value: var sign })
-                repeats += sign == "#" ? 1 : -1;
+                repeatDepth += sign == "#" ? 1 : -1;
             return token.Value;
         }
 
-        string Field(string path) => Around(Value, path, $"{{{{{path}}}}}");
+        string MarkField(string path) => WrapInMarks(Value, path, $"{{{{{path}}}}}");
 
-        string Around(string kind, string name, string content)
+        string WrapInMarks(string kind, string name, string content)
         {
-            var isOfRow = repeats > 0 && !name.StartsWith(Root, StringComparison.Ordinal);
+            var isOfRow = repeatDepth > 0 && !name.StartsWith(Root, StringComparison.Ordinal);
             var plainName = name.Replace(Root, "", StringComparison.Ordinal);
             return $"<!--[{kind}{(isOfRow ? "*" : "")} {plainName}-->{content}{Closing}";
         }

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Papers.Printing.Blanks;
 internal sealed class FilledPaper
 {
     /// <summary>A dotted line of this length fills a line of the page.</summary>
-    private const int LongLine = 25;
+    private const int LongLineLength = 25;
 
     private readonly string printed;
     private readonly CasePaper paper;
@@ -76,7 +76,7 @@ internal sealed class FilledPaper
         };
         if (words is not null)
             return new(
-                paragraph.With(FormLimits.Shorten(words)),
+                paragraph.ToHtml(FormLimits.Shorten(words)),
                 passage with
                 {
                     Omitted = [.. ValuesMissingIn(words, passage)],
@@ -135,7 +135,7 @@ internal sealed class FilledPaper
             Words = words,
             IsLeftBlank = words is null && (typed ?? typedTexts.GetValueOrDefault(choiceId)) == BlankIds.LeftBlank,
             ChoiceId = choiceId,
-            IsLong = place.Html.Length >= LongLine,
+            IsLong = place.Html.Length >= LongLineLength,
             Field = FieldOf(id),
         };
     }
@@ -143,7 +143,7 @@ internal sealed class FilledPaper
     private string NameOf(MarkedPlace place)
     {
         if (place.IsLiteral || place.IsInRepeat)
-            return $"{paper.Definition.Template ?? TemplateTexts.Plain}:{place.Name}";
+            return $"{paper.Definition.Template ?? TemplateTexts.DefaultTemplate}:{place.Name}";
         var isOfOwnStep = place.Name.StartsWith($"{paper.Step}.", StringComparison.Ordinal);
         return isOfOwnStep ? $"step{place.Name[paper.Step.Length..]}" : place.Name;
     }
@@ -167,7 +167,7 @@ internal sealed class FilledPaper
         // the register has no native place, so a step may have a field for it
         if (id == $"{BlankIds.Prefix}subject.{PaperField.NativePlace}")
             return PaperField.NativePlace;
-        return id.StartsWith(TypedTexts.OfStep, StringComparison.Ordinal) ? id[TypedTexts.OfStep.Length..] : null;
+        return id.StartsWith(TypedTexts.StepPrefix, StringComparison.Ordinal) ? id[TypedTexts.StepPrefix.Length..] : null;
     }
 
     private static string Encoded(string words) =>

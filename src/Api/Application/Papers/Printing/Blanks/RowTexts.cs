@@ -12,18 +12,18 @@ public static class RowTexts
     private const char Separator = '/';
 
     /// <summary>Returns a row's own words, and those that all rows of its sheet share.</summary>
-    public static Dictionary<string, string> OfSheetRow(WorkItemKey row, IReadOnlyDictionary<string, string> all)
+    public static Dictionary<string, string> ForSheetRow(WorkItemKey row, IReadOnlyDictionary<string, string> all)
     {
         var shared = all.Where(typed => !typed.Key.Contains(Separator, StringComparison.Ordinal));
         // every row gets a copy, so stop at one over the limit, which is enough to cause the refusal
-        return AddOwn(row, all, shared.Take(FormLimits.MaxPassagesAndBlanks + 1).ToDictionary());
+        return AddRowTexts(row, all, shared.Take(FormLimits.MaxPassagesAndBlanks + 1).ToDictionary());
     }
 
     /// <summary>Returns a line's own words, and the hours and the place of its meeting.</summary>
-    internal static Dictionary<string, string> OfAgendaLine(
+    internal static Dictionary<string, string> ForAgendaLine(
         WorkItemKey line,
         IReadOnlyDictionary<string, string>? all
-    ) => all is null ? [] : AddOwn(line, all, TypedTexts.OfMeeting(all));
+    ) => all is null ? [] : AddRowTexts(line, all, TypedTexts.MeetingTextsIn(all));
 
     /// <param name="owner">names the paper and whom it is about</param>
     internal static PaperBlank ForRow(PaperBlank blank, WorkItemKey row, string owner) =>
@@ -38,7 +38,7 @@ public static class RowTexts
 
     private static string PrefixOf(WorkItemKey row) => $"{row}{Separator}";
 
-    private static Dictionary<string, string> AddOwn(
+    private static Dictionary<string, string> AddRowTexts(
         WorkItemKey row,
         IReadOnlyDictionary<string, string> all,
         Dictionary<string, string> shared

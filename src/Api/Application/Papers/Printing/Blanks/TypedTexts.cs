@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Papers.Printing.Blanks;
 internal static class TypedTexts
 {
     /// <summary>A blank of the paper's own step has an id with this beginning.</summary>
-    public const string OfStep = $"{BlankIds.Prefix}step.";
+    public const string StepPrefix = $"{BlankIds.Prefix}step.";
 
     /// <summary>
     /// Returns the words that were sent with the paper's step. A value that was typed for an earlier paper of the case is not asked again.
@@ -41,11 +41,11 @@ internal static class TypedTexts
     }
 
     /// <summary>Returns the hours and the place of a meeting, which also hold for the papers of its items.</summary>
-    public static Dictionary<string, string> OfMeeting(IReadOnlyDictionary<string, string>? words) =>
+    public static Dictionary<string, string> MeetingTextsIn(IReadOnlyDictionary<string, string>? words) =>
         (words ?? ImmutableDictionary<string, string>.Empty).Where(typed => IsOfMeeting(typed.Key)).ToDictionary();
 
     public static bool IsOfMeeting(string id) =>
-        id == $"{OfStep}place" || id.StartsWith($"{OfStep}minutes.", StringComparison.Ordinal);
+        id == $"{StepPrefix}place" || id.StartsWith($"{StepPrefix}minutes.", StringComparison.Ordinal);
 
     private static void AddValuesOfCase(WorkItemCompleted done, Dictionary<string, string> words)
     {
@@ -53,8 +53,8 @@ internal static class TypedTexts
         {
             if (!IsValueOfCase(id) || text == BlankIds.LeftBlank)
                 continue;
-            var isOfStep = id.StartsWith(OfStep, StringComparison.Ordinal);
-            words[isOfStep ? $"{BlankIds.Prefix}{done.Step}.{id[OfStep.Length..]}" : id] = text;
+            var isOfStep = id.StartsWith(StepPrefix, StringComparison.Ordinal);
+            words[isOfStep ? $"{BlankIds.Prefix}{done.Step}.{id[StepPrefix.Length..]}" : id] = text;
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed record NationalDraft(WaitingDocument Document, IReadOnlyList<Rea
 /// <summary>Hands out the drafts of papers that are signed and numbered in the national system. A draft takes no number.</summary>
 [Singleton]
 public sealed class NationalDrafts(
-    WaitingDocuments waiting,
+    WaitingDocuments waitingDocuments,
     PaperDrafts drafts,
     SigningStore signing,
     TextDigests digests,
@@ -39,15 +39,15 @@ public sealed class NationalDrafts(
     /// <summary>Stores the text that the Word file will have. A file that came back for an earlier draft is dropped.</summary>
     public async Task<Refusal?> HandOutAsync(Viewer viewer, string item)
     {
-        var (documents, pickRefusal) = await waiting.PickAsync(viewer, [item]);
+        var (documents, pickRefusal) = await waitingDocuments.PickAsync(viewer, [item]);
         if (documents is not [var document])
             return pickRefusal;
-        var draft = await TryAsync(viewer, document, document.Keys, given: null);
+        var draft = await DryRunAsync(viewer, document, document.Keys, given: null);
         if (draft.IsRefused)
             return draft.Refusal;
 
-        var rows = await StoringAsync(viewer, draft.Value, ApprovalState.HandedOut, viewer.Person, file: null);
-        await database.WriteAsync([.. rows, SignedFileStore.DroppingWaiting(draft.Value.First.Work)]);
+        var rows = await BuildRequestCallsAsync(viewer, draft.Value, ApprovalState.HandedOut, viewer.Person, file: null);
+        await database.WriteAsync([.. rows, SignedFileStore.BuildDropWaitingCall(draft.Value.First.Work)]);
         return null;
     }
 
@@ -65,7 +65,7 @@ public sealed class NationalDrafts(
 
     /// <param name="given">the number and date from the national system; null: the paper has no number yet. A case of a
     /// list that is not ready is then left out</param>
-    internal async Task<Result<NationalDraft>> TryAsync(
+    internal async Task<Result<NationalDraft>> DryRunAsync(
         Viewer viewer,
         WaitingDocument document,
         IEnumerable<WorkItemKey> work,
@@ -76,7 +76,7 @@ public sealed class NationalDrafts(
         Refusal? firstRefusal = null;
         foreach (var key in work)
         {
-            var (ready, refusal) = await waiting.TryAsync(viewer, key, given?.Date, given);
+            var (ready, refusal) = await waitingDocuments.DryRunAsync(viewer, key, given?.Date, given);
             firstRefusal ??= refusal;
             if (ready is not null)
                 cases.Add(ready);
@@ -88,15 +88,15 @@ public sealed class NationalDrafts(
         // The engine lets a case join an issued list, but the signed file of that list does not name it.
         if (given is not null && cases[0].Accepted.Events.OfType<PaperIssued>().Any(issued => issued.Again))
             return NumberOfOtherList;
-        return new NationalDraft(document, cases, await drafts.PrintBlankAsync(viewer, cases));
+        return new NationalDraft(document, cases, await drafts.PrintUnnumberedAsync(viewer, cases));
     }
 
     /// <summary>Returns a hash that changes with any word that the paper says about this case.</summary>
     internal async Task<string> DigestAsync(Viewer viewer, ReadyDocument ready) =>
-        digests.Compute("national", await drafts.PrintBlankAsync(viewer, [ready]));
+        digests.Compute("national", await drafts.PrintUnnumberedAsync(viewer, [ready]));
 
     /// <returns>the rows of a new request, which replaces the earlier one</returns>
-    internal async Task<List<Call>> StoringAsync(
+    internal async Task<List<Call>> BuildRequestCallsAsync(
         Viewer viewer,
         NationalDraft draft,
         ApprovalState state,
@@ -117,10 +117,10 @@ public sealed class NationalDrafts(
         var id = Guid.CreateVersion7().ToString("N");
         List<Call> rows =
         [
-            signing.Adding(new(id, draft.First.Work, draft.First.Paper.Issuer, signer, state, submitted)),
+            signing.BuildAddCall(new(id, draft.First.Work, draft.First.Paper.Issuer, signer, state, submitted)),
         ];
         foreach (var ready in draft.Cases)
-            rows.Add(SigningStore.Linking(ready.Work, id, await DigestAsync(viewer, ready)));
+            rows.Add(SigningStore.BuildLinkCall(ready.Work, id, await DigestAsync(viewer, ready)));
         return rows;
     }
 }

@@ -47,7 +47,7 @@ public sealed class NationalFiles(
     }
 
     /// <summary>The file about which the signer was asked. Null: there is none.</summary>
-    internal async Task<CheckedFile?> WaitingAsync(SigningRequest request)
+    internal async Task<CheckedFile?> FindWaitingAsync(SigningRequest request)
     {
         var key = SignedFileStore.WaitingKey(request.Work);
         if (request.Draft.File is not { } waiting || await files.ContentAsync(key, waiting.Id) is not { } content)
@@ -69,18 +69,18 @@ public sealed class NationalFiles(
         return await files.ContentAsync(key, file.Report.Id) is not null;
     }
 
-    internal Call StoringForSigner(NationalDraft draft, CheckedFile file) =>
-        Adding(SignedFileStore.WaitingKey(draft.First.Work), draft, file.Report, file.Content);
+    internal Call BuildStoreForSignerCall(NationalDraft draft, CheckedFile file) =>
+        BuildAddCall(SignedFileStore.WaitingKey(draft.First.Work), draft, file.Report, file.Content);
 
-    internal Call StoringAsOriginal(NationalDraft draft, CheckedFile file, TextComparisonResult comparison)
+    internal Call BuildStoreAsOriginalCall(NationalDraft draft, CheckedFile file, TextComparisonResult comparison)
     {
         var paper = draft.First.Paper;
         var key = KeyOf(digests, paper.Issuer, paper.Code, paper.Number, paper.Date);
-        return Adding(key, draft, file.Report with { Comparison = comparison }, file.Content);
+        return BuildAddCall(key, draft, file.Report with { Comparison = comparison }, file.Content);
     }
 
-    private Call Adding(string key, NationalDraft draft, SignedFileReport report, byte[] content) =>
-        files.Adding(
+    private Call BuildAddCall(string key, NationalDraft draft, SignedFileReport report, byte[] content) =>
+        files.BuildAddCall(
             key,
             report.Id,
             draft.First.Work.Case,

@@ -9,8 +9,8 @@ namespace Procedures.Api.Application.Papers.Signing.National;
 /// <summary>Shows a clerk the status of a paper that is issued through the national system.</summary>
 [Singleton]
 public sealed class NationalQueries(
-    WaitingDocuments waiting,
-    NationalDrafts national,
+    WaitingDocuments waitingDocuments,
+    NationalDrafts nationalDrafts,
     PaperDrafts drafts,
     SigningStore signing,
     CaseStore cases,
@@ -25,11 +25,11 @@ public sealed class NationalQueries(
     /// <summary>Null: no such task is assigned to the viewer, or its paper is issued here.</summary>
     public async Task<NationalPaperView?> ReadAsync(Viewer viewer, string item, Language language)
     {
-        if (await waiting.PickAsync(viewer, [item]) is not ([var document], null))
+        if (await waitingDocuments.PickAsync(viewer, [item]) is not ([var document], null))
             return null;
-        var handedOut = await national.FindAsync(document);
+        var handedOut = await nationalDrafts.FindAsync(document);
         var key = handedOut?.Items[0].Work ?? document.Keys[0];
-        var (ready, refusal) = await waiting.TryAsync(viewer, key);
+        var (ready, refusal) = await waitingDocuments.DryRunAsync(viewer, key);
         var isIssuedNationally = ready is null
             ? await LikelyNationalAsync(viewer, key) is not null
             : await drafts.IsIssuedNationallyAsync(ready);
@@ -43,7 +43,7 @@ public sealed class NationalQueries(
             && ready is not null
             && (
                 handedOut.Items.Count < document.Keys.Count
-                || handedOut.Items[0].Digest != await national.DigestAsync(viewer, ready)
+                || handedOut.Items[0].Digest != await nationalDrafts.DigestAsync(viewer, ready)
             );
         return new(
             item,
@@ -52,7 +52,7 @@ public sealed class NationalQueries(
             document.Name.In(language),
             document.Subject,
             request?.State ?? ApprovalState.NotSubmitted,
-            WordsOf(request, mayAccept).In(language)
+            DescribeState(request, mayAccept).In(language)
         )
         {
             Obstacle = refusal is null ? null : PaperObstacles.ReasonOf(refusal).In(language),
@@ -87,7 +87,7 @@ public sealed class NationalQueries(
         var request = submitted is null ? null : await signing.FindAsync(submitted.Request);
         if (request is not { Draft.IsNational: true })
             return Note(ApprovalState.National, NotHandedOut, ready.Step.Issues);
-        var words = WordsOf(request, mayAccept: request.Signer == viewer.Person);
+        var words = DescribeState(request, mayAccept: request.Signer == viewer.Person);
         return Note(ApprovalState.NationalOut, words, ready.Step.Issues) with { Reason = request.Draft.Reason };
 
         PaperApprovalView Note(ApprovalState state, Text sentence, IssuedDocument? nationalPaper) =>
@@ -111,7 +111,7 @@ public sealed class NationalQueries(
         return isIssuedNationally ? step.Issues : null;
     }
 
-    private static Text WordsOf(SigningRequest? request, bool mayAccept) =>
+    private static Text DescribeState(SigningRequest? request, bool mayAccept) =>
         request?.State switch
         {
             null => NotHandedOut,

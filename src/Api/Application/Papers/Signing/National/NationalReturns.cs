@@ -17,8 +17,8 @@ namespace Procedures.Api.Application.Papers.Signing.National;
 /// </summary>
 [Singleton]
 public sealed class NationalReturns(
-    WaitingDocuments waiting,
-    NationalDrafts national,
+    WaitingDocuments waitingDocuments,
+    NationalDrafts nationalDrafts,
     NationalFiles files,
     PaperDrafts drafts,
     SigningRemarks remarks,
@@ -54,32 +54,32 @@ public sealed class NationalReturns(
         Stream? upload
     )
     {
-        var (documents, pickRefusal) = await waiting.PickAsync(viewer, [item]);
+        var (documents, pickRefusal) = await waitingDocuments.PickAsync(viewer, [item]);
         if (documents is not [var document])
             return pickRefusal;
-        if (await national.FindAsync(document) is not { Request: var request } handedOut)
+        if (await nationalDrafts.FindAsync(document) is not { Request: var request } handedOut)
             return NoDraft;
         if (typed.Date is not { } date)
             return NoDate;
 
-        var given = new GivenNumber(Spelling.Figures(typed.Number), date);
+        var given = new GivenNumber(Spelling.NormalizeDigits(typed.Number), date);
         var work = handedOut.Items.ConvertAll(open => open.Work);
-        var draft = await national.TryAsync(viewer, document, work, given);
+        var draft = await nationalDrafts.DryRunAsync(viewer, document, work, given);
         if (draft.IsRefused)
-            return AtTypedFields(draft.Refusal, document);
+            return MoveErrorsToInputs(draft.Refusal, document);
 
         var file = upload is null ? await StoredFileAsync(request) : await files.CheckAsync(viewer, upload);
         if (file.IsRefused)
             return file.Refusal;
         if (await files.IsOfLapsedPaperAsync(draft.Value, file.Value))
-            draft = await national.TryAsync(viewer, document, work, given with { IsOfLapsedPaper = true });
+            draft = await nationalDrafts.DryRunAsync(viewer, document, work, given with { IsOfLapsedPaper = true });
         return draft.IsRefused
-            ? AtTypedFields(draft.Refusal, document)
+            ? MoveErrorsToInputs(draft.Refusal, document)
             : await CompareAsync(viewer, request, draft.Value, file.Value, typed.Reason?.Trim());
     }
 
     private async Task<Result<CheckedFile>> StoredFileAsync(SigningRequest request) =>
-        request.State != ApprovalState.Returned && await files.WaitingAsync(request) is { } file ? file : NoFile;
+        request.State != ApprovalState.Returned && await files.FindWaitingAsync(request) is { } file ? file : NoFile;
 
     private async Task<Refusal?> CompareAsync(
         Viewer viewer,
@@ -100,7 +100,7 @@ public sealed class NationalReturns(
         var found = new DifferingFile(file.Report.Id, paper.Number, paper.Date)
         {
             IsCompared = words.Count > 0,
-            Differences = words.Count > 0 ? new TextComparison(draft.Html).With(words) : [],
+            Differences = words.Count > 0 ? new TextComparison(draft.Html).CompareWith(words) : [],
         };
         if (found is { IsCompared: true, Differences.Count: 0 })
             return await IssueAsync(viewer, request, draft, file, TextComparisonResult.Equal, acceptance: "");
@@ -114,13 +114,13 @@ public sealed class NationalReturns(
             return ApprovalCommands.ValidateAcceptance(reason) ?? await IssueAcceptedAsync(viewer.Name, reason);
 
         await database.WriteAsync([
-            .. await national.StoringAsync(viewer, draft, ApprovalState.Waiting, decider, found),
-            SignedFileStore.DroppingWaiting(request.Work),
-            files.StoringForSigner(draft, file),
+            .. await nationalDrafts.BuildRequestCallsAsync(viewer, draft, ApprovalState.Waiting, decider, found),
+            SignedFileStore.BuildDropWaitingCall(request.Work),
+            files.BuildStoreForSignerCall(draft, file),
         ]);
         return null;
 
-        Task<Refusal?> IssueAcceptedAsync(string? by, string? because)
+        Task<Refusal?> IssueAcceptedAsync(string? acceptedBy, string? acceptanceReason)
         {
             var comparison = found.IsCompared ? TextComparisonResult.Differs : TextComparisonResult.NotCompared;
             return IssueAsync(
@@ -129,7 +129,7 @@ public sealed class NationalReturns(
                 draft,
                 file,
                 comparison,
-                $" {by} chấp nhận, vì: {because}\n{Describe(found)}"
+                $" {acceptedBy} chấp nhận, vì: {acceptanceReason}\n{Describe(found)}"
             );
         }
     }
@@ -148,12 +148,12 @@ public sealed class NationalReturns(
             $"Nhận văn bản số {draft.First.Paper.Number} từ hệ thống Điều hành tác nghiệp. Chữ ký số của: {names}.{acceptance}";
         var commands = draft.Cases.SelectMany(ready =>
             remarks
-                .CreateCommands(ready.Case.State, ready.Step.Id, viewer, Spelling.Cut(remark, Remarks.MaxLength))
+                .CreateCommands(ready.Case.State, ready.Step.Id, viewer, Spelling.Truncate(remark, Remarks.MaxLength))
                 .Append((ready.Work.Case, ready.Command))
         );
         var batch = new ManyCommands(
             [.. commands],
-            [SignedFileStore.DroppingWaiting(request.Work), files.StoringAsOriginal(draft, file, comparison)]
+            [SignedFileStore.BuildDropWaitingCall(request.Work), files.BuildStoreAsOriginalCall(draft, file, comparison)]
         );
         return runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }
@@ -167,7 +167,7 @@ public sealed class NationalReturns(
             : "Tệp không có chữ để so với dự thảo.";
 
     /// <summary>Moves errors from the workflow's own field ids to the clerk's inputs, "number" and "date".</summary>
-    private static Refusal AtTypedFields(Refusal refusal, WaitingDocument document)
+    private static Refusal MoveErrorsToInputs(Refusal refusal, WaitingDocument document)
     {
         var errors = refusal.Errors.GroupBy(error => TypedName(error.Key), error => error.Value);
         return refusal with

@@ -12,7 +12,7 @@ internal sealed partial class TextComparison
     /// <summary>What follows our last word is not compared, so a much longer file need not be read to its end.</summary>
     private const int MaxExtraWords = 3_000;
 
-    private const string Covered = "[bị hình che]";
+    private const string CoveredPlaceholder = "[bị hình che]";
 
     private readonly DraftWord[] draft;
     private readonly string[] tableHeads;
@@ -25,13 +25,13 @@ internal sealed partial class TextComparison
     }
 
     /// <summary>Returns the passages that differ. Empty if the texts are equal.</summary>
-    public ChangedPassage[] With(IEnumerable<PdfWord> file)
+    public ChangedPassage[] CompareWith(IEnumerable<PdfWord> file)
     {
         var signed = file.Where(word => IsWord(word.Text)).Take(2 * draft.Length + MaxExtraWords).ToArray();
         var blocks = BlocksOf(signed);
-        if (CoveredText(signed, blocks) is { Count: > 0 } covered)
+        if (CoveredWordIndexes(signed, blocks) is { Count: > 0 } covered)
         {
-            signed = [.. signed.Select((word, index) => covered.Contains(index) ? new(Covered) : word)];
+            signed = [.. signed.Select((word, index) => covered.Contains(index) ? new(CoveredPlaceholder) : word)];
             blocks = BlocksOf(signed);
         }
         var ours = draft.Select(word => word.Text).ToArray();
@@ -46,7 +46,7 @@ internal sealed partial class TextComparison
     /// <summary>
     /// The indexes of words that equal our text, but that a reader cannot see because a picture covers them.
     /// </summary>
-    private HashSet<int> CoveredText(PdfWord[] signed, IList<DiffBlock> blocks)
+    private HashSet<int> CoveredWordIndexes(PdfWord[] signed, IList<DiffBlock> blocks)
     {
         var removed = blocks.SelectMany(block => Enumerable.Range(block.DeleteStartA, block.DeleteCountA));
         var added = blocks.SelectMany(block => Enumerable.Range(block.InsertStartB, block.InsertCountB));

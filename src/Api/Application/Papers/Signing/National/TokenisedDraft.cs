@@ -22,7 +22,7 @@ internal sealed record DraftWord(string Text, PaperPart Part);
 /// <summary>The words of a draft paper, in the order in which its Word file prints them.</summary>
 internal sealed class TokenisedDraft
 {
-    private static readonly string[] WithinLine = ["strong", "b", "em", "i", "u", "span", "sup", "sub", "small"];
+    private static readonly string[] InlineTags = ["strong", "b", "em", "i", "u", "span", "sup", "sub", "small"];
 
     private readonly List<DraftWord> words = [];
     private readonly StringBuilder line = new();
@@ -42,17 +42,17 @@ internal sealed class TokenisedDraft
     /// <summary>The texts that are printed again on each page of their table.</summary>
     public IReadOnlyList<string> TableHeads { get; }
 
-    private void Read(IElement element, PaperPart around)
+    private void Read(IElement element, PaperPart parentPart)
     {
-        var isBlock = !WithinLine.Contains(element.LocalName);
+        var isBlock = !InlineTags.Contains(element.LocalName);
         if (isBlock)
-            EndLine(around);
+            EndLine(parentPart);
         isBeforeTitle &= element.LocalName != "h1";
         // an official letter (công văn) is printed without a title
         if (element.Matches(".letter > h1"))
             return;
 
-        var part = PartOf(element, around);
+        var part = PartOf(element, parentPart);
         line.Append(ListMarkOf(element));
         foreach (var node in element.ChildNodes)
         {
@@ -72,11 +72,11 @@ internal sealed class TokenisedDraft
         line.Clear();
     }
 
-    private static PaperPart PartOf(IElement element, PaperPart around)
+    private static PaperPart PartOf(IElement element, PaperPart parentPart)
     {
         if (element.Matches(".heads, .to"))
             return PaperPart.Frame;
-        return element.Matches(".sign") ? PaperPart.Signature : around;
+        return element.Matches(".sign") ? PaperPart.Signature : parentPart;
     }
 
     private static string ListMarkOf(IElement element)

@@ -34,7 +34,7 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
 
     private static readonly EarlierKind[] Kinds = [EarlierKinds.MeetingDay, EarlierKinds.Congress];
 
-    public static ImmutableArray<Field> Fields { get; } = [.. Kinds.SelectMany(RequiredOf)];
+    public static ImmutableArray<Field> Fields { get; } = [.. Kinds.SelectMany(RequiredFieldsOf)];
 
     /// <summary>The path of one cell's field, in a form and in its errors.</summary>
     public static string PathOf(int cell, string field) => $"cell{cell}.{field}";
@@ -77,16 +77,16 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
         {
             var changed = typed
                 .Where(row => IsChanged(row, kind, plan))
-                .Select(row => WithStoredRest(row, kind, plan))
+                .Select(row => WithStoredOptionalValues(row, kind, plan))
                 .ToArray();
             foreach (var row in changed)
             {
                 if (plan.Enter(row) is not { } refusal)
                     continue;
-                var ofFields = refusal.Errors.IsEmpty
+                var fieldErrors = refusal.Errors.IsEmpty
                     ? refusal.Errors.Add(kind.Fields[0].Id, [refusal.Sentence])
                     : refusal.Errors;
-                foreach (var (field, sentences) in ofFields)
+                foreach (var (field, sentences) in fieldErrors)
                     errors[PathOf(row.Subject, field)] = sentences;
             }
             lists.Add((kind, changed));
@@ -94,7 +94,7 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
         return errors.Count > 0 ? Refusal.Invalid(errors.ToImmutable()) : await records.EnterAsync(by, [.. lists]);
     }
 
-    private static IEnumerable<Field> RequiredOf(EarlierKind kind) => kind.Fields.Where(field => field.Required);
+    private static IEnumerable<Field> RequiredFieldsOf(EarlierKind kind) => kind.Fields.Where(field => field.Required);
 
     private async Task<(EarlierKind Kind, EarlierPlan Plan)[]> PlansAsync(Viewer viewer, IEnumerable<int> cells)
     {
@@ -107,23 +107,23 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
     private static CellBasicsRow RowOf(int cell, string name, (EarlierKind Kind, EarlierPlan Plan)[] plans)
     {
         var values = plans.SelectMany(list => StoredValues(cell, list.Kind, list.Plan)).ToDictionary();
-        var ofCases = plans
+        var fieldsFromCases = plans
             .Where(list => LatestOf(cell, list.Plan) is { IsOfCase: true })
             .SelectMany(list => list.Kind.Fields);
-        return new(cell, name, values, ofCases.Select(field => field.Id).ToHashSet());
+        return new(cell, name, values, fieldsFromCases.Select(field => field.Id).ToHashSet());
     }
 
     private static bool IsChanged(EarlierRow row, EarlierKind kind, EarlierPlan plan)
     {
         var stored = StoredValues(row.Subject, kind, plan);
-        var typed = RequiredOf(kind)
+        var typed = RequiredFieldsOf(kind)
             .ToDictionary(field => field.Id, field => row.Values?.GetValueOrDefault(field.Id) ?? "");
         return typed.Values.Any(value => value.Length > 0)
             && typed.Any(value => value.Value != stored.GetValueOrDefault(value.Key));
     }
 
     /// <summary>The page does not show a record's optional values, so they are kept.</summary>
-    private static EarlierRow WithStoredRest(EarlierRow row, EarlierKind kind, EarlierPlan plan)
+    private static EarlierRow WithStoredOptionalValues(EarlierRow row, EarlierKind kind, EarlierPlan plan)
     {
         var stored = StoredValues(row.Subject, kind, plan);
         var values = kind.Fields.ToDictionary(

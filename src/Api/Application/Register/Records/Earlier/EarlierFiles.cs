@@ -78,7 +78,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
             var row = new EarlierRow(subjects[index].FirstOrDefault(), values);
             if (
                 (
-                    NoSingleMatch(subjects[index].Length, columns[0][index].Text)
+                    CheckSingleMatch(subjects[index].Length, columns[0][index].Text)
                     ?? plan.Enter(plan.WithStoredValues(row))
                 ) is
                 { } rowRefusal
@@ -116,14 +116,14 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         ImmutableArray<OrganisationId> Find(Cell name, Cell code) =>
             names.ByCode(code.Text, code.Kind == CellKind.Number) is { } coded
                 ? [coded]
-                : names.Within(directory.Root, name.Text, cells: false);
+                : names.FindWithin(directory.Root, name.Text, cellsOnly: false);
     }
 
     /// <summary>For each row, the viewer's members whom it can mean. A name alone is never enough.</summary>
     private async Task<int[][]> FindMembersAsync(Cell[][] columns, Viewer viewer)
     {
         var directory = referenceData.Current.Directory;
-        var named = await PersonSummary.NamedAsync(database, columns[0].Select(name => name.Text));
+        var named = await PersonSummary.FindByNamesAsync(database, columns[0].Select(name => name.Text));
         var byName = named
             .Where(person => MemberStates.IsMember(person.State) && CanEdit(viewer, person.Cell))
             .ToLookup(person => TextFolding.Fold(person.Name));
@@ -133,7 +133,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         {
             var born = DayCells.ReadKnown(birth, viewer.Today);
             var matches = byName[TextFolding.Fold(name)]
-                .Where(person => MemberActs.IsSame(name, born, person.Name, person.Born))
+                .Where(person => MemberActs.IsSamePerson(name, born, person.Name, person.Born))
                 .ToArray();
             var inCell = Array.FindAll(matches, person =>
                 OrganisationNames.Key(directory.NameOf(person.Cell)) == OrganisationNames.Key(cell)
@@ -153,8 +153,8 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         return cell.Text is "" or "-" or "–" ? null : cell.Text;
     }
 
-    private static Refusal? NoSingleMatch(int found, string name) =>
-        found switch
+    private static Refusal? CheckSingleMatch(int matchCount, string name) =>
+        matchCount switch
         {
             1 => null,
             0 when name is "" => new("invalid", "Thiếu tên.", "The name is missing."),
@@ -165,8 +165,8 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
             ),
             _ => new(
                 "invalid",
-                $"Sổ có {found} mục tên “{name}”. Đề nghị ghi thêm chi bộ hoặc mã.",
-                $"The register has {found} entries called “{name}”. Add the cell or the code."
+                $"Sổ có {matchCount} mục tên “{name}”. Đề nghị ghi thêm chi bộ hoặc mã.",
+                $"The register has {matchCount} entries called “{name}”. Add the cell or the code."
             ),
         };
 

@@ -12,12 +12,12 @@ internal static class EarlierKinds
     private const int MaxCount = 999;
     private const int EarliestYear = 1900;
 
-    private static readonly Field OfYear = Count(EarlierKind.Year, new("Năm", "Year")) with { Min = EarliestYear };
+    private static readonly Field YearField = CountField(EarlierKind.Year, new("Năm", "Year")) with { Min = EarliestYear };
 
-    private static readonly Field[] Decision =
+    private static readonly Field[] DecisionFields =
     [
-        Optional(Words("decisionNo", new("Số quyết định", "Decision number"))),
-        Optional(PastDay(EarlierKind.DecisionDate, new("Ngày quyết định", "Decision date"))),
+        Optional(TextField("decisionNo", new("Số quyết định", "Decision number"))),
+        Optional(PastDateField(EarlierKind.DecisionDate, new("Ngày quyết định", "Decision date"))),
     ];
 
     public static readonly EarlierKind Congress = new(
@@ -25,10 +25,10 @@ internal static class EarlierKinds
         new("Đại hội, nhiệm kỳ", "Congress and term"),
         RecordKinds.Congress,
         [
-            PastDay(EarlierKind.From, new("Ngày đại hội", "Congress date")),
-            Words("termName", new("Nhiệm kỳ", "Term")),
-            LastDay("termUntil", new("Ngày hết nhiệm kỳ", "Term end date")),
-            Optional(Count("seats", new("Số cấp ủy viên", "Number of seats"))),
+            PastDateField(EarlierKind.From, new("Ngày đại hội", "Congress date")),
+            TextField("termName", new("Nhiệm kỳ", "Term")),
+            EndDateField("termUntil", new("Ngày hết nhiệm kỳ", "Term end date")),
+            Optional(CountField("seats", new("Số cấp ủy viên", "Number of seats"))),
         ],
         Keys: [EarlierKind.From]
     )
@@ -40,7 +40,7 @@ internal static class EarlierKinds
         "meeting-day",
         new("Ngày họp thường kỳ", "Regular meeting day"),
         RecordKinds.Profile,
-        [Count("meetingDay", new("Ngày họp hằng tháng", "Monthly meeting day")) with { Max = 31 }],
+        [CountField("meetingDay", new("Ngày họp hằng tháng", "Monthly meeting day")) with { Max = 31 }],
         Keys: []
     )
     {
@@ -52,8 +52,8 @@ internal static class EarlierKinds
         new("Khen thưởng đảng viên", "Member award"),
         RecordKinds.Award,
         [
-            OfYear,
-            Choice(
+            YearField,
+            ChoiceField(
                 "kind",
                 new("Loại khen thưởng", "Award type"),
                 [
@@ -61,7 +61,7 @@ internal static class EarlierKinds
                     new("five-years", new("Năm năm liền", "Five consecutive years")),
                 ]
             ),
-            Choice(
+            ChoiceField(
                 "form",
                 new("Hình thức", "Form of award"),
                 [
@@ -70,7 +70,7 @@ internal static class EarlierKinds
                     new("diploma", new("Bằng khen", "Certificate of merit")),
                 ]
             ),
-            .. Decision,
+            .. DecisionFields,
         ],
         Keys: [EarlierKind.Year, "kind"]
     );
@@ -80,8 +80,8 @@ internal static class EarlierKinds
         new("Huy hiệu Đảng", "Party badge"),
         RecordKinds.Badge,
         [
-            Count("milestone", new("Năm tuổi Đảng", "Years of membership")),
-            PastDay(EarlierKind.From, new("Ngày quyết định", "Decision date")),
+            CountField("milestone", new("Năm tuổi Đảng", "Years of membership")),
+            PastDateField(EarlierKind.From, new("Ngày quyết định", "Decision date")),
         ],
         Keys: ["milestone"]
     );
@@ -91,11 +91,11 @@ internal static class EarlierKinds
         new("Tính lại tuổi Đảng", "Recount of membership years"),
         RecordKinds.Recount,
         [
-            PastDay(EarlierKind.From, new("Ngày quyết định tính lại", "Recount decision date")),
-            Words("decisionNo", new("Số quyết định", "Decision number")),
-            PastDay("firstDecision", new("Ngày quyết định kết nạp lần đầu", "First admission decision date")),
-            Count("monthsOut", new("Số tháng không sinh hoạt", "Months outside Party life")),
-            Optional(Count("daysOut", new("Số ngày lẻ", "Further days"))),
+            PastDateField(EarlierKind.From, new("Ngày quyết định tính lại", "Recount decision date")),
+            TextField("decisionNo", new("Số quyết định", "Decision number")),
+            PastDateField("firstDecision", new("Ngày quyết định kết nạp lần đầu", "First admission decision date")),
+            CountField("monthsOut", new("Số tháng không sinh hoạt", "Months outside Party life")),
+            Optional(CountField("daysOut", new("Số ngày lẻ", "Further days"))),
         ],
         Keys: [EarlierKind.From]
     );
@@ -105,9 +105,9 @@ internal static class EarlierKinds
         new("Diện cấp trên quản lý", "Managed by the committee above"),
         RecordKinds.PostManagement,
         [
-            Words("by", new("Cấp quản lý", "Managed by")),
-            PastDay(EarlierKind.From, new("Từ ngày", "From")),
-            Optional(LastDay(EarlierKind.To, new("Đến hết ngày", "Until"))),
+            TextField("by", new("Cấp quản lý", "Managed by")),
+            PastDateField(EarlierKind.From, new("Từ ngày", "From")),
+            Optional(EndDateField(EarlierKind.To, new("Đến hết ngày", "Until"))),
         ],
         Keys: [EarlierKind.From]
     );
@@ -117,12 +117,12 @@ internal static class EarlierKinds
         var grades = referenceData.Rules.TryAt(GradesRule, today, out var rule, referenceData.Province)
             ? RuleChoices.List(rule)
             : [];
-        var grade = Choice("grade", new("Xếp loại", "Grade"), grades);
+        var grade = ChoiceField("grade", new("Xếp loại", "Grade"), grades);
         var rating = new EarlierKind(
             "rating-of-member",
             new("Xếp loại đảng viên", "Member rating"),
             RecordKinds.Rating,
-            [OfYear, grade, .. Decision],
+            [YearField, grade, .. DecisionFields],
             Keys: [EarlierKind.Year]
         )
         {
@@ -153,9 +153,9 @@ internal static class EarlierKinds
         ];
     }
 
-    private static Field Words(string id, Text label) => new(id, FieldType.Text, label) { Required = true };
+    private static Field TextField(string id, Text label) => new(id, FieldType.Text, label) { Required = true };
 
-    private static Field Count(string id, Text label) =>
+    private static Field CountField(string id, Text label) =>
         new(id, FieldType.Number, label)
         {
             Required = true,
@@ -164,11 +164,11 @@ internal static class EarlierKinds
             Max = MaxCount,
         };
 
-    private static Field PastDay(string id, Text label) => new(id, FieldType.Date, label) { Required = true };
+    private static Field PastDateField(string id, Text label) => new(id, FieldType.Date, label) { Required = true };
 
-    private static Field LastDay(string id, Text label) => PastDay(id, label) with { Future = true };
+    private static Field EndDateField(string id, Text label) => PastDateField(id, label) with { Future = true };
 
-    private static Field Choice(string id, Text label, ImmutableArray<FieldOption> options) =>
+    private static Field ChoiceField(string id, Text label, ImmutableArray<FieldOption> options) =>
         new(id, FieldType.Choice, label) { Required = true, Options = options };
 
     private static Field Optional(Field field) => field with { Required = false };

@@ -53,7 +53,7 @@ internal sealed class EarlierPlan(
         "An earlier row has the same record."
     );
 
-    private readonly HashSet<(int Subject, string Key)> listed = [];
+    private readonly HashSet<(int Subject, string Key)> enteredKeys = [];
 
     public List<EarlierChange> Changes { get; } = [];
 
@@ -88,7 +88,7 @@ internal sealed class EarlierPlan(
     }
 
     /// <summary>Null if the viewer may not enter records about this member or organisation.</summary>
-    public EarlierSubject? Subject(int id) => subjects.GetValueOrDefault(id);
+    public EarlierSubject? FindSubject(int id) => subjects.GetValueOrDefault(id);
 
     public IEnumerable<StoredRecord> RecordsOf(int subject) => stored[subject];
 
@@ -116,10 +116,10 @@ internal sealed class EarlierPlan(
     /// Undoes a record that a file has imported. The record stays if it was changed since, or if the viewer may no
     /// longer edit its subject.
     /// </summary>
-    public void TakeBack(ImportedRecord imported)
+    public void Undo(ImportedRecord imported)
     {
         var current = stored[imported.Subject].FirstOrDefault(existing => existing.Record.Id == imported.Id)?.Record;
-        if (current is null || Subject(imported.Subject) is not { } subject)
+        if (current is null || FindSubject(imported.Subject) is not { } subject)
             return;
         Changes.Add(
             imported.Former is { } former
@@ -131,14 +131,14 @@ internal sealed class EarlierPlan(
     /// <summary>Adds the row to the changes, unless the register has it already.</summary>
     public Refusal? Enter(EarlierRow row)
     {
-        if (Subject(row.Subject) is not { } subject)
+        if (FindSubject(row.Subject) is not { } subject)
             return NotAllowed;
         var recordResult = kind.Read(row.Values ?? ImmutableDictionary<string, string?>.Empty, today);
         if (recordResult.IsRefused)
             return recordResult.Refusal;
         var record = recordResult.Value;
         var key = kind.KeyOf(record);
-        if (!listed.Add((row.Subject, key)))
+        if (!enteredKeys.Add((row.Subject, key)))
             return Duplicate;
 
         var former = stored[row.Subject].FirstOrDefault(existing => kind.KeyOf(existing.Record) == key);
@@ -156,7 +156,7 @@ internal sealed class EarlierPlan(
     /// <summary>Plans the removal of a record. It is not an error if the record was already removed.</summary>
     public Refusal? Remove(int subjectId, long id)
     {
-        if (Subject(subjectId) is not { } subject)
+        if (FindSubject(subjectId) is not { } subject)
             return NotAllowed;
         var found = stored[subjectId].FirstOrDefault(existing => existing.Record.Id == id);
         if (found is { IsOfCase: true })

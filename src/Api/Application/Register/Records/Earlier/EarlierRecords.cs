@@ -24,7 +24,7 @@ public sealed class EarlierRecords(
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    TwoPersonRule rule
+    TwoPersonRule twoPersonRule
 )
 {
     public const int MaxRows = 5_000;
@@ -56,7 +56,7 @@ public sealed class EarlierRecords(
         var plan = await PlanAsync(viewer, kind, [subject]);
         var records = plan.RecordsOf(subject)
             .Select(row => new EarlierRecordView(row.Record.Id, kind.Describe(row.Record, language), row.IsOfCase));
-        return plan.Subject(subject) is { } found ? new(found.Name, [.. records]) : null;
+        return plan.FindSubject(subject) is { } found ? new(found.Name, [.. records]) : null;
     }
 
     /// <summary>Stores all rows, or none.</summary>
@@ -67,8 +67,8 @@ public sealed class EarlierRecords(
             : await WriteAsync(by, new([new(kind.Id, rows)]) { KeepsStored = keepsStored });
 
     /// <summary>Stores the rows of a file so that they can be undone together.</summary>
-    /// <param name="seen">the fingerprint of the preview that the user has read</param>
-    public async Task<Refusal?> ImportAsync(Viewer by, EarlierKind kind, EarlierRow[] rows, string? seen) =>
+    /// <param name="previewFingerprint">the fingerprint of the preview that the user has read</param>
+    public async Task<Refusal?> ImportAsync(Viewer by, EarlierKind kind, EarlierRow[] rows, string? previewFingerprint) =>
         rows.Length is 0 or > MaxRows
             ? WrongCount
             : await WriteAsync(
@@ -77,7 +77,7 @@ public sealed class EarlierRecords(
                 {
                     KeepsStored = true,
                     IsFile = true,
-                    Seen = seen,
+                    Seen = previewFingerprint,
                 }
             );
 
@@ -106,7 +106,7 @@ public sealed class EarlierRecords(
         );
 
     internal Task<Refusal?> WriteAsync(Viewer by, GuardedEarlierRecords act) =>
-        rule.GuardAsync(ActingUser.From(by), guard =>
+        twoPersonRule.GuardAsync(ActingUser.From(by), guard =>
             database.RunAsync(transaction => WriteAsync(by, act, guard, transaction), alone: true)
         );
 
@@ -136,13 +136,13 @@ public sealed class EarlierRecords(
         if (guard.Check(act, RequestFor(changes, guard)) is { } guardRefusal)
             return guardRefusal;
 
-        List<Call> calls = [.. changes.Select(entry => Adding(entry.Change, entry.Kind, act.IsFile ? number : null))];
+        List<Call> calls = [.. changes.Select(entry => BuildAddCall(entry.Change, entry.Kind, act.IsFile ? number : null))];
         if (act.IsFile)
-            calls.Add(RecordImportStore.Adding(new(number, act.Edits[0].KindId, by.Person, clock.Now, changes.Count)));
+            calls.Add(RecordImportStore.BuildAddCall(new(number, act.Edits[0].KindId, by.Person, clock.Now, changes.Count)));
         if (act.Undoes is { } undone)
-            calls.Add(RecordImportStore.Undoing(undone, changes.Count));
+            calls.Add(RecordImportStore.BuildUndoCall(undone, changes.Count));
         var logged = changes.Select(entry => AuditEntryOf(entry.Change, entry.Kind));
-        calls.AddRange(await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, [.. logged]));
+        calls.AddRange(await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by.Person, by.Name, [.. logged]));
         await transaction.CommitAsync(calls);
         return null;
     }
@@ -184,7 +184,7 @@ public sealed class EarlierRecords(
         var written = await RecordImportStore.RecordsAsync(transaction, number, kind.Record);
         var plan = await PlanAsync(by, kind, written.Select(record => record.Subject), transaction);
         foreach (var record in written)
-            plan.TakeBack(record);
+            plan.Undo(record);
         return plan.Changes;
     }
 
@@ -209,11 +209,11 @@ public sealed class EarlierRecords(
         );
     }
 
-    private Call Adding(EarlierChange change, EarlierKind kind, int? import)
+    private Call BuildAddCall(EarlierChange change, EarlierKind kind, int? import)
     {
         var (subject, record, _) = change;
         var path = referenceData.Current.Directory.PathAt(subject.Place, clock.Today);
-        return EarlierRecordStore.Adding(
+        return EarlierRecordStore.BuildAddCall(
             record,
             subject.Person,
             kind.OfOrganisations ? subject.Place : null,

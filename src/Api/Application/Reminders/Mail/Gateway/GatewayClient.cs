@@ -12,7 +12,7 @@ internal sealed record GatewayAnswer(MailVerdict Verdict, string Words, TimeSpan
 
 /// <summary>Posts one message, signed as Standard Webhooks says.</summary>
 [Singleton]
-public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks addresses, TimeProvider time)
+public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks links, TimeProvider time)
     : IDisposable
 {
     internal static readonly TimeSpan MaxPause = TimeSpan.FromHours(1);
@@ -24,7 +24,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks ad
     public bool IsConfigured => gateway.IsConfigured;
 
     /// <summary>Messages about work wait while the portal has no address for their link.</summary>
-    internal bool CanLink => addresses.HasAddress;
+    internal bool CanLink => links.HasAddress;
 
     public void Dispose() => http.Dispose();
 
@@ -43,7 +43,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks ad
             to = phone,
             count = model.Count,
             due = model.Due,
-            link = addresses.OfWork,
+            link = links.OfWork,
         };
         return await SendAsync(IdOf(message), "work.waiting", message.QueuedAt, data);
     }

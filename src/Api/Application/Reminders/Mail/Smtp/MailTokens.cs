@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reminders.Mail.Smtp;
 internal sealed class MailTokens(SmtpOAuth settings, TimeProvider time) : IDisposable
 {
     /// <summary>A token is renewed this long before it expires, so that it does not expire while in use.</summary>
-    private static readonly TimeSpan Margin = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan RenewalMargin = TimeSpan.FromMinutes(2);
 
     private readonly HttpClient http = new(new SocketsHttpHandler { AllowAutoRedirect = false })
     {
@@ -35,7 +35,7 @@ internal sealed class MailTokens(SmtpOAuth settings, TimeProvider time) : IDispo
             throw new AuthenticationException(
                 $"{settings.TokenEndpoint}: {(int)response.StatusCode} {answer.Error} {answer.ErrorDescription}".TrimEnd()
             );
-        token = new Token(text, time.GetUtcNow() + TimeSpan.FromSeconds(answer.ExpiresIn) - Margin);
+        token = new Token(text, time.GetUtcNow() + TimeSpan.FromSeconds(answer.ExpiresIn) - RenewalMargin);
         return text;
     }
 

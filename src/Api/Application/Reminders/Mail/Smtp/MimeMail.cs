@@ -12,14 +12,14 @@ internal static class MimeMail
 {
     public static MimeMessage Build(MailMessage mail)
     {
-        var mime = new MimeMessage([Address(mail.From)], mail.To.Select(Address), OneLine(mail.Subject), Body(mail))
+        var mime = new MimeMessage([ToMailboxAddress(mail.From)], mail.To.Select(ToMailboxAddress), OneLine(mail.Subject), BuildBody(mail))
         {
             Date = mail.Date.InVietnam,
             MessageId = mail.MessageId,
         };
-        if (mail.References is [.., var answered])
+        if (mail.References is [.., var lastReference])
         {
-            mime.InReplyTo = answered;
+            mime.InReplyTo = lastReference;
             mime.References.AddRange(mail.References);
         }
         mime.Headers.Add("Auto-Submitted", mail.AutoSubmitted);
@@ -29,32 +29,32 @@ internal static class MimeMail
         return mime;
     }
 
-    public static MailboxAddress Address(Mailbox mailbox) =>
+    public static MailboxAddress ToMailboxAddress(Mailbox mailbox) =>
         new(mailbox.Name is { } name ? OneLine(name) : null, mailbox.WireAddress);
 
-    private static MimeEntity Body(MailMessage mail)
+    private static MimeEntity BuildBody(MailMessage mail)
     {
-        var parts = ImmutableArray.Create<MimeEntity>(Text("plain", mail.TextBody));
+        var parts = ImmutableArray.Create<MimeEntity>(BuildTextPart("plain", mail.TextBody));
         if (mail.HtmlBody is { } html)
-            parts = parts.Add(Text("html", html));
+            parts = parts.Add(BuildTextPart("html", html));
         if (mail.Calendar is { } calendar)
         {
-            var meeting = Text("calendar", calendar.Text);
+            var meeting = BuildTextPart("calendar", calendar.Text);
             meeting.ContentType.Parameters.Add("method", calendar.Method);
             parts = parts.Add(meeting);
         }
         if (parts is [var only])
             return only;
-        var all = new MultipartAlternative
+        var multipart = new MultipartAlternative
         {
             Boundary = "=_" + Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(mail.MessageId)))[..24],
         };
         foreach (var part in parts)
-            all.Add(part);
-        return all;
+            multipart.Add(part);
+        return multipart;
     }
 
-    private static TextPart Text(string kind, string text)
+    private static TextPart BuildTextPart(string kind, string text)
     {
         // quoted-printable keeps English readable in transit; Vietnamese is shorter in base64
         var part = new TextPart(kind)

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Reminders.Mail.Smtp;
 internal static class ServerCertificate
 {
     /// <param name="file">a PEM file with the customer's own authorities, which alone are trusted; null: trust those of this machine</param>
-    public static RemoteCertificateValidationCallback TrustedBy(string? file)
+    public static RemoteCertificateValidationCallback CreateValidator(string? file)
     {
         if (file is null)
             return (_, _, _, errors) => errors == SslPolicyErrors.None;
@@ -16,10 +16,10 @@ internal static class ServerCertificate
         return (_, certificate, chain, errors) =>
             certificate is not null
             && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
-            && IsIssued(certificate, chain, authorities);
+            && IsIssuedBy(certificate, chain, authorities);
     }
 
-    private static bool IsIssued(
+    private static bool IsIssuedBy(
         X509Certificate certificate,
         X509Chain? presentedChain,
         X509Certificate2Collection authorities

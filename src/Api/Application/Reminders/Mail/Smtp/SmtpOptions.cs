@@ -74,27 +74,27 @@ public sealed record SmtpOptions
         if (!IsConfigured)
             yield break;
         if (!Enum.IsDefined(Security))
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:Security: đề nghị ghi StartTls, Tls hoặc None.",
                 "Smtp:Security must be StartTls, Tls or None."
             );
         if (Port is < 1 or > 65535)
-            yield return Both(
+            yield return InBothLanguages(
                 $"Smtp:Port là {Port}; cổng phải từ 1 đến 65535.",
                 $"Smtp:Port is {Port}; it must be between 1 and 65535."
             );
         if (!Mailbox.IsAddress(From))
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:From phải là địa chỉ thư điện tử của người gửi, ví dụ quytrinh@tinhuy.example.",
                 "Smtp:From must be the sender's email address, for example quytrinh@tinhuy.example."
             );
         if (Security == SmtpSecurity.None && !IsLoopback(Host!))
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:Security None chỉ dùng cho máy chủ thư trên chính máy này; đề nghị ghi StartTls hoặc Tls.",
                 "Smtp:Security None is only allowed for a mail server on this machine; use StartTls or Tls."
             );
         if (Security == SmtpSecurity.None && UserName is not null)
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:UserName cần Smtp:Security StartTls hoặc Tls: mật khẩu không được gửi đi khi chưa mã hóa.",
                 "Smtp:UserName needs Smtp:Security StartTls or Tls: passwords are never sent unencrypted."
             );
@@ -102,32 +102,32 @@ public sealed record SmtpOptions
             foreach (var problem in oauth.Problems(this))
                 yield return problem;
         else if (UserName is null != Password is null)
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:UserName và Smtp:Password phải đi cùng nhau.",
                 "Smtp:UserName and Smtp:Password must be set together."
             );
         if (TrustedCertificate is not null && !File.Exists(TrustedCertificate))
-            yield return Both(
+            yield return InBothLanguages(
                 $"Smtp:TrustedCertificate: không có tệp {TrustedCertificate}.",
                 $"Smtp:TrustedCertificate: the file {TrustedCertificate} was not found."
             );
         if (PerMinute < 1)
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:PerMinute: đề nghị ghi số thư mỗi phút, từ 1 trở lên, hoặc bỏ trống.",
                 "Smtp:PerMinute must be the number of emails per minute (1 or more), or left unset."
             );
         if (Timeout <= TimeSpan.Zero || Timeout > MaxTimeout)
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:Timeout: đề nghị ghi như 00:01:00 (một phút).",
                 "Smtp:Timeout must use the format 00:01:00 (one minute)."
             );
         if (!string.IsNullOrEmpty(DkimSelector) && Uri.CheckHostName(DkimSelector) != UriHostNameType.Dns)
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:DkimSelector: đề nghị ghi tên khóa, ví dụ selector1.",
                 "Smtp:DkimSelector must be the name of the key, for example selector1."
             );
         if (!string.IsNullOrEmpty(NameServer) && NameServerAddress is null)
-            yield return Both(
+            yield return InBothLanguages(
                 "Smtp:NameServer: đề nghị ghi địa chỉ IP, ví dụ 10.0.0.53.",
                 "Smtp:NameServer must be an IP address, for example 10.0.0.53."
             );
@@ -137,7 +137,7 @@ public sealed record SmtpOptions
         host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 
-    internal static string Both(string vi, string en) => $"{vi}\n{en}";
+    internal static string InBothLanguages(string vi, string en) => $"{vi}\n{en}";
 }
 
 /// <summary>Client credentials with which the program gets its own access tokens (XOAUTH2); Microsoft 365 takes nothing else.</summary>
@@ -155,22 +155,22 @@ public sealed record SmtpOAuth
             !Uri.TryCreate(TokenEndpoint, UriKind.Absolute, out var endpoint)
             || endpoint.Scheme != Uri.UriSchemeHttps && !(endpoint.Scheme == Uri.UriSchemeHttp && endpoint.IsLoopback)
         )
-            yield return SmtpOptions.Both(
+            yield return SmtpOptions.InBothLanguages(
                 "Smtp:OAuth:TokenEndpoint phải là địa chỉ https cấp mã truy cập.",
                 "Smtp:OAuth:TokenEndpoint must be the https address that issues access tokens."
             );
         if (string.IsNullOrWhiteSpace(ClientId) || string.IsNullOrWhiteSpace(ClientSecret))
-            yield return SmtpOptions.Both(
+            yield return SmtpOptions.InBothLanguages(
                 "Smtp:OAuth:ClientId và Smtp:OAuth:ClientSecret phải đi cùng nhau.",
                 "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret must be set together."
             );
         if (string.IsNullOrWhiteSpace(smtp.UserName))
-            yield return SmtpOptions.Both(
+            yield return SmtpOptions.InBothLanguages(
                 "Smtp:OAuth cần Smtp:UserName là địa chỉ hộp thư gửi đi.",
                 "Smtp:OAuth needs Smtp:UserName, the address of the sending mailbox."
             );
         if (smtp.Password is not null)
-            yield return SmtpOptions.Both(
+            yield return SmtpOptions.InBothLanguages(
                 "Smtp:Password và Smtp:OAuth loại trừ nhau: đề nghị bỏ một.",
                 "Smtp:Password and Smtp:OAuth cannot be used together. Remove one of them."
             );

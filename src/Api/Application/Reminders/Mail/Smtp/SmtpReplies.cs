@@ -14,7 +14,7 @@ internal static partial class SmtpReplies
     {
         if (code == ClosingConnection)
             return true;
-        return Status().Match(text).Value switch
+        return EnhancedStatusCode().Match(text).Value switch
         {
             // the server is full, busy or takes no email
             "4.3.1" or "5.3.1" or "4.3.2" or "5.3.2" or "4.4.2" or "4.4.5" => true,
@@ -30,7 +30,7 @@ internal static partial class SmtpReplies
     }
 
     [GeneratedRegex(@"^[45]\.\d{1,3}\.\d{1,3}")]
-    private static partial Regex Status();
+    private static partial Regex EnhancedStatusCode();
 
     [GeneratedRegex(
         "sender (address )?(rejected|refused|denied|verify failed)|client host rejected|(sending|daily|hourly) (quota|limit)|too much mail from",

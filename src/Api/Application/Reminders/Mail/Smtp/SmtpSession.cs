@@ -34,7 +34,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         SetTimeout(options.Timeout);
         // a closed network cannot reach the lists of revoked certificates
         CheckCertificateRevocation = false;
-        ServerCertificateValidationCallback = ServerCertificate.TrustedBy(options.TrustedCertificate);
+        ServerCertificateValidationCallback = ServerCertificate.CreateValidator(options.TrustedCertificate);
     }
 
     /// <returns>Null on success. Otherwise why the server is unreachable, is not trusted or refused the
@@ -77,12 +77,12 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     /// <summary>Connects without Nagle's algorithm. An email ends with a small packet, which would otherwise wait 40 ms.</summary>
     private async Task<Socket> OpenSocketAsync(CancellationToken cancellation)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(options.Timeout);
+        using var connectTimeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        connectTimeout.CancelAfter(options.Timeout);
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(options.Host!, options.Port, limit.Token);
+            await socket.ConnectAsync(options.Host!, options.Port, connectTimeout.Token);
             return socket;
         }
         catch
@@ -170,7 +170,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
 
     /// <summary>Tells the session what the server says of the sender and of each recipient.</summary>
     private sealed class Request(SmtpSession session, MimeMessage message, MailMessage mail)
-        : SmtpSendRequest(message, MimeMail.Address(mail.From), mail.To.Select(MimeMail.Address))
+        : SmtpSendRequest(message, MimeMail.ToMailboxAddress(mail.From), mail.To.Select(MimeMail.ToMailboxAddress))
     {
         public override void OnSenderAccepted(MailboxAddress sender, SmtpResponse response) =>
             session.stage = MailStage.Recipient;

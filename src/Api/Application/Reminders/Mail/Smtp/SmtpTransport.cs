@@ -23,9 +23,9 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
     {
         SmtpSession? session = null;
         SmtpOutcome? serverFault = null;
-        using var end = new CancellationTokenSource();
-        await using var stop = cancellation.Register(() => end.CancelAfter(ShutdownGrace));
-        await connections.WaitAsync(end.Token);
+        using var abort = new CancellationTokenSource();
+        await using var abortAfterGrace = cancellation.Register(() => abort.CancelAfter(ShutdownGrace));
+        await connections.WaitAsync(abort.Token);
         try
         {
             foreach (var message in batch)
@@ -36,7 +36,7 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
                 {
                     session?.Dispose();
                     session = new SmtpSession(options, tokens);
-                    serverFault = await session.OpenAsync(end.Token);
+                    serverFault = await session.OpenAsync(abort.Token);
                 }
                 // a server that takes no email is not asked again for each email of the batch
                 if (serverFault is not null)
@@ -44,7 +44,7 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
                     yield return new(message.MessageId, [.. message.To.Select(serverFault.For)]);
                     continue;
                 }
-                var results = await session!.SendAsync(message, end.Token);
+                var results = await session!.SendAsync(message, abort.Token);
                 if (results.FirstOrDefault(result => result.ConcernsServer) is { } refused)
                     serverFault = new(refused.Verdict, refused.Stage, refused.Code, refused.Text);
                 yield return new(message.MessageId, results);

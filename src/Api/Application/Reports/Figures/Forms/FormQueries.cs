@@ -21,7 +21,7 @@ public sealed class FormQueries(
     ViewContexts views
 )
 {
-    private const string SmallGroup = GuardedOverrides.SmallGroup;
+    private const string SmallGroupRule = GuardedOverrides.SmallGroupRule;
 
     /// <summary>Returns the organisation whose forms the viewer sees by default; null if none of the viewer's organisations has forms.</summary>
     public OrganisationId? UnitOf(Viewer viewer, FigurePeriod period) =>
@@ -29,7 +29,7 @@ public sealed class FormQueries(
             .Posts.OrderBy(post => post.Path.Length)
             .ThenBy(post => post.Organisation.Value)
             .Select(post => post.Organisation)
-            .Where(unit => ReportingUnits.Reports(unit, referenceData.Current.Directory, period.Last))
+            .Where(unit => ReportingUnits.IsReportingUnit(unit, referenceData.Current.Directory, period.Last))
             .Select(unit => (OrganisationId?)unit)
             .FirstOrDefault();
 
@@ -47,15 +47,15 @@ public sealed class FormQueries(
         if (
             tree.Find(unit) is null
             || !viewer.Sees(tree.PathAt(unit, context.Today))
-            || !ReportingUnits.Reports(unit, tree, period.Last)
+            || !ReportingUnits.IsReportingUnit(unit, tree, period.Last)
         )
             return null;
-        var now = await reports.ReadAsync(period, cancel);
-        var before = await reports.ReadAsync(period.YearBefore, cancel);
+        var report = await reports.ReadAsync(period, cancel);
+        var reportBefore = await reports.ReadAsync(period.YearBefore, cancel);
         var locked = await locks.FindAsync(unit, period, cancel);
-        var below = await locks.AllAsync(period, cancel);
-        var mayEdit = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);
-        var balance = MovementBalance.Build(now.GetFigures(unit));
+        var locksByUnit = await locks.AllAsync(period, cancel);
+        var mayEdit = ReportingUnits.MayMaintainFigures(unit, viewer.Person, tree, context.Today);
+        var balance = MovementBalance.Build(report.GetFigures(unit));
         return new(
             context.Organisation(unit),
             FormPeriods.IdOf(period),
@@ -63,38 +63,38 @@ public sealed class FormQueries(
             period.First,
             period.Last,
             context.Now.InVietnam,
-            DueLocks.DayOf(unit, period, context),
+            DueLocks.DueDateOf(unit, period, context),
             locked?.At.InVietnam,
             locked is null ? null : context.NameOf(locked.By),
             [
-                .. now.Below(unit)
+                .. report.Below(unit)
                     .Select(organisation => new ReportingUnitView(
                         context.Organisation(organisation),
-                        now.IsLocked(organisation),
-                        below.GetValueOrDefault(organisation)?.At.InVietnam
+                        report.IsLocked(organisation),
+                        locksByUnit.GetValueOrDefault(organisation)?.At.InVietnam
                     ))
                     .OrderBy(child => child.IsLocked),
             ],
             context.Say(balance.Words),
             balance.Off == 0,
             mayEdit,
-            Forms(now, before, unit, period, context, mayEdit)
+            BuildForms(report, reportBefore, unit, period, context, mayEdit)
         );
     }
 
-    private ImmutableArray<ReportFormView> Forms(
-        ReportBook now,
-        ReportBook before,
+    private ImmutableArray<ReportFormView> BuildForms(
+        ReportBook report,
+        ReportBook reportBefore,
         OrganisationId unit,
         FigurePeriod period,
         ViewContext context,
         bool mayEdit
     )
     {
-        var figures = now.GetFigures(unit);
-        var figuresBefore = before.GetFigures(unit);
+        var figures = report.GetFigures(unit);
+        var figuresBefore = reportBefore.GetFigures(unit);
         var layout = new ReportFormContext(
-            FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
+            FormBands.ReadFromRules(context.Rules, period.Last, referenceData.Current.Province),
             FormReports.Grades(referenceData.Current, period),
             figures
                 .Concat(figuresBefore)
@@ -102,7 +102,7 @@ public sealed class FormQueries(
                 .Select(pair => pair.Key)
                 .ToHashSet()
         );
-        var minGroupSize = context.Rules.GetValue(SmallGroup, context.Today, referenceData.Current.Province).Count;
+        var minGroupSize = context.Rules.GetValue(SmallGroupRule, context.Today, referenceData.Current.Province).Count;
         var seesSanctions =
             context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionVisibility.Nothing;
         return
@@ -111,11 +111,11 @@ public sealed class FormQueries(
                 form.Number,
                 form.Code,
                 context.Say(form.Name),
-                [.. form.Rows(layout).Select(Line)]
+                [.. form.Rows(layout).Select(ToLineView)]
             )),
         ];
 
-        FormLineView Line(FormRow row)
+        FormLineView ToLineView(FormRow row)
         {
             var number = row.GetNumber(figures);
             var numberBefore = row.GetNumber(figuresBefore);
@@ -134,14 +134,14 @@ public sealed class FormQueries(
                 row.Level,
                 DisplayValue(row, number),
                 DisplayValue(row, numberBefore),
-                row.IsMean || row.Figure is null ? null : Share(number, numberBefore),
-                row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? now.Later(unit, figure) : null,
-                row.Figure is { } typed ? now.Typed(unit, typed)?.Source : null
+                row.IsMean || row.Figure is null ? null : PercentOfYearBefore(number, numberBefore),
+                row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? report.ChangeSinceLocking(unit, figure) : null,
+                row.Figure is { } typed ? report.FindManualEntry(unit, typed)?.Source : null
             )
             {
                 IsMean = row.IsMean,
-                MayType = mayEdit && MayType(now, unit, row),
-                MayTypeBefore = mayEdit && MayType(before, unit, row),
+                MayType = mayEdit && MayType(report, unit, row),
+                MayTypeBefore = mayEdit && MayType(reportBefore, unit, row),
             };
         }
     }
@@ -152,7 +152,7 @@ public sealed class FormQueries(
         && !book.IsLocked(unit)
         && (
             !book.Register.Count(unit).GetValueOrDefault(figure).IsKnown
-            || MovementForm.IsPart(figure) && !book.Register.Count(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
+            || MovementForm.IsPartOfBalance(figure) && !book.Register.Count(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
         );
 
     private static decimal? DisplayValue(FormRow row, FigureNumber number) =>
@@ -161,11 +161,11 @@ public sealed class FormQueries(
         : number.Of is > 0 and var divisor ? decimal.Truncate(number.N!.Value * 10m / divisor) / 10
         : null;
 
-    private static string? Share(FigureNumber now, FigureNumber before) =>
+    private static string? PercentOfYearBefore(FigureNumber now, FigureNumber before) =>
         (now.N, before.N) switch
         {
             (null, _) or (_, null) => null,
             (_, 0) => "–",
-            ({ } part, { } whole) => Percent.FormatInFull(part, whole),
+            ({ } part, { } whole) => Percent.FormatWithDecimals(part, whole),
         };
 }

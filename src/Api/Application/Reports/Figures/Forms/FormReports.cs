@@ -33,7 +33,7 @@ public sealed class FormReports(
             on,
             register,
             current.Directory,
-            FormBands.On(current.Rules, on, current.Province)
+            FormBands.ReadFromRules(current.Rules, on, current.Province)
         )
         {
             Grades = Grades(current, period),
@@ -61,7 +61,7 @@ public sealed class FormReports(
                 typed
                     .Where(pair => pair.Value.Number is not null)
                     .ToLookup(pair => pair.Key.Organisation, pair => pair.Value),
-                await locks.ClosedBeforeAsync(period.First, cancel)
+                await locks.LockedMemberCountsBeforeAsync(period.First, cancel)
             )
         );
     }

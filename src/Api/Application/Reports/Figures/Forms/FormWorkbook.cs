@@ -14,12 +14,12 @@ public sealed record FormHeading(string? Above, string Issuer, string Place);
 /// </summary>
 internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColumn)
 {
-    private const int Mark = 0,
-        Name = 1,
-        Now = 2,
-        Before = 3,
-        Share = 4,
-        Later = 5;
+    private const int MarkColumn = 0,
+        NameColumn = 1,
+        NowColumn = 2,
+        BeforeColumn = 3,
+        ShareColumn = 4,
+        LaterColumn = 5;
     private const int HeaderRow = 9;
 
     /// <summary>The column titles take two lines.</summary>
@@ -49,7 +49,7 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColum
         using var book = new Workbook(to);
         foreach (var form in forms.Forms)
         {
-            var lastColumn = form.Lines.Any(line => line.Later is not null) ? Later : Share;
+            var lastColumn = form.Lines.Any(line => line.Later is not null) ? LaterColumn : ShareColumn;
             var sheet = book.Add($"Biểu {form.Number}", new(Widths, HeaderRow));
             new FormWorkbook(book, sheet, lastColumn).Write(form, forms, heading);
         }
@@ -70,7 +70,7 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColum
         WriteRow();
 
         sheet.BeginRow(HeaderHeight);
-        for (var column = Mark; column <= lastColumn; column++)
+        for (var column = MarkColumn; column <= lastColumn; column++)
             WriteCell(column, Titles[column], Bold with { Fill = "EDEDED", Vertical = "center", HasBorder = true });
         foreach (var line in form.Lines)
             Write(line);
@@ -97,31 +97,31 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColum
             Bold = line.Level == 0,
         };
         sheet.BeginRow();
-        WriteCell(Mark, line.Mark, style with { Horizontal = "center" });
-        WriteCell(Name, line.Name, style with { Horizontal = "left", Indent = line.Level, Wraps = true });
+        WriteCell(MarkColumn, line.Mark, style with { Horizontal = "center" });
+        WriteCell(NameColumn, line.Name, style with { Horizontal = "left", Indent = line.Level, Wraps = true });
         if (line.Figure is null)
         {
-            for (var column = Now; column <= lastColumn; column++)
+            for (var column = NowColumn; column <= lastColumn; column++)
                 WriteCell(column, default, style);
             return;
         }
-        var number = style with { Format = line.IsMean ? "#,##0.0" : "#,##0" };
-        var missing = number with { Fill = "FFF299" };
-        WriteCell(Now, line.Now, line.Now is null ? missing : number);
-        WriteCell(Before, line.Before, line.Before is null ? missing : number);
+        var numberStyle = style with { Format = line.IsMean ? "#,##0.0" : "#,##0" };
+        var missingStyle = numberStyle with { Fill = "FFF299" };
+        WriteCell(NowColumn, line.Now, line.Now is null ? missingStyle : numberStyle);
+        WriteCell(BeforeColumn, line.Before, line.Before is null ? missingStyle : numberStyle);
         if (line.IsMean)
-            WriteCell(Share, default, style);
+            WriteCell(ShareColumn, default, style);
         else
             WriteShare(line, style with { Format = "#,##0.00", Horizontal = "right" });
-        if (lastColumn == Later)
-            WriteCell(Later, line.Later, style with { Format = "+#,##0;-#,##0" });
+        if (lastColumn == LaterColumn)
+            WriteCell(LaterColumn, line.Later, style with { Format = "+#,##0;-#,##0" });
     }
 
     /// <summary>The share is truncated and never rounded, like every share that is printed.</summary>
     private void WriteShare(FormLineView line, CellStyle style)
     {
-        var now = sheet.Address(Now);
-        var before = sheet.Address(Before);
+        var now = sheet.Address(NowColumn);
+        var before = sheet.Address(BeforeColumn);
         var formula =
             $"IF(AND(ISNUMBER({now}),ISNUMBER({before})),IF({before}=0,\"–\",TRUNC({now}*10000/{before})/100),\"\")";
         SheetValue result = (line.Now, line.Before) switch
@@ -130,25 +130,25 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColum
             ({ } part, { } whole) => (decimal?)(decimal.Truncate(part * 10000 / whole) / 100),
             _ => "",
         };
-        sheet.Formula(Share, formula, result, book.NumberOf(style));
+        sheet.WriteFormula(ShareColumn, formula, result, book.StyleIndexOf(style));
     }
 
     private void WriteCell(int column, SheetValue value, CellStyle style) =>
-        sheet.Cell(column, value, book.NumberOf(style));
+        sheet.Cell(column, value, book.StyleIndexOf(style));
 
-    private static Span Left(string text, CellStyle style) => new(Mark, Name, text, style, LineLength: 45);
+    private static Span Left(string text, CellStyle style) => new(MarkColumn, NameColumn, text, style, LineLength: 45);
 
-    private Span Right(string text, CellStyle style) => new(Now, lastColumn, text, style, LineLength: 42);
+    private Span Right(string text, CellStyle style) => new(NowColumn, lastColumn, text, style, LineLength: 42);
 
-    private Span FullWidth(string text, CellStyle style) => new(Mark, lastColumn, text, style, LineLength: 95);
+    private Span FullWidth(string text, CellStyle style) => new(MarkColumn, lastColumn, text, style, LineLength: 95);
 
     private void WriteRow(params Span[] spans)
     {
         // a merged cell does not grow with its text
-        var twoLines = spans
+        var twoLineHeight = spans
             .Where(span => span.Text.Length > span.LineLength)
             .Max(span => (double?)span.Style.Size * 2.6);
-        sheet.BeginRow(twoLines);
+        sheet.BeginRow(twoLineHeight);
         foreach (var span in spans)
         {
             WriteCell(span.First, span.Text, span.Style);

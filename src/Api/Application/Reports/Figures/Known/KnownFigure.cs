@@ -44,7 +44,7 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
         Cards = "cards";
 
     /// <summary>These words do not change what a question asks for.</summary>
-    public static readonly ImmutableArray<string> Fillers =
+    public static readonly ImmutableArray<string> FillerWords =
     [
         .. "tổng số lượng bao nhiêu của hiện nay này có là trong tháng quý năm kỳ được đã người đơn vị".Split(' '),
         .. "how many number of total the are there all in this month quarter year".Split(' '),
@@ -60,7 +60,7 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
     internal ImmutableArray<string> Lines { get; init; } = [Id];
 
     /// <summary>The line that is subtracted from them.</summary>
-    internal string? Less { get; init; }
+    internal string? SubtractedLine { get; init; }
 
     /// <summary>What officers also call it.</summary>
     private ImmutableArray<string> OtherNames { get; init; } = [];
@@ -69,7 +69,7 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
     internal static ImmutableArray<KnownFigure> All(FormBands bands, ImmutableArray<(string Id, Text Name)> grades) =>
         [
             new(Members, new("Tổng số đảng viên", "Members")) { OtherNames = ["đảng viên của chi bộ"] },
-            new(Full, new("Đảng viên chính thức", "Full members")) { Lines = [Members], Less = Probationary },
+            new(Full, new("Đảng viên chính thức", "Full members")) { Lines = [Members], SubtractedLine = Probationary },
             new(Probationary, new("Đảng viên dự bị", "Probationary members")),
             new(Women, new("Đảng viên nữ", "Women members")) { OtherNames = ["đảng viên là phụ nữ", "women"] },
             new(Minority, new("Đảng viên là người dân tộc thiểu số", "Members of ethnic minorities"))
@@ -125,14 +125,14 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
             },
             Flow(Cards, new("Thẻ đảng viên đã phát", "Membership cards issued")) with
             {
-                Lines = [ServiceForm.CardsOf(again: false), ServiceForm.CardsOf(again: true)],
+                Lines = [ServiceForm.CardsOf(isReplacement: false), ServiceForm.CardsOf(isReplacement: true)],
             },
         ];
 
     /// <summary>Whether a question asks for this figure and nothing narrower. "Đảng viên hiến máu" names no figure.</summary>
     public bool IsNamedBy(string question) => KeyWords.Contains(KeyWordsOf(question));
 
-    /// <summary>Each of its names as its words in lower case, sorted and without the <see cref="Fillers"/>.</summary>
+    /// <summary>Each of its names as its words in lower case, sorted and without the <see cref="FillerWords"/>.</summary>
     public IEnumerable<string> KeyWords => OtherNames.Append(Name.Vi).Append(Name.En).Select(KeyWordsOf);
 
     private static string KeyWordsOf(string text)
@@ -140,7 +140,7 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
         var words = text.Normalize()
             .ToLowerInvariant()
             .Split([' ', '?', ',', '.', ':', ';', '(', ')'], StringSplitOptions.RemoveEmptyEntries);
-        return string.Join(' ', words.Where(word => !Fillers.Contains(word)).Order(StringComparer.Ordinal));
+        return string.Join(' ', words.Where(word => !FillerWords.Contains(word)).Order(StringComparer.Ordinal));
     }
 
     private static KnownFigure Flow(string id, Text name, FigureSource source = FigureSource.Forms) =>

@@ -31,7 +31,7 @@ public sealed class KnownFigureQueries(
     {
         var current = referenceData.Current;
         return KnownFigure.All(
-            FormBands.On(current.Rules, period.Last, current.Province),
+            FormBands.ReadFromRules(current.Rules, period.Last, current.Province),
             FormReports.Grades(current, period)
         );
     }
@@ -52,14 +52,14 @@ public sealed class KnownFigureQueries(
         var context = views.Context(viewer, language);
         return FigureQueries.UnitOf(viewer, organisation.Value, context) is null
             ? null
-            : await OfAnyAsync(organisation, period, ids, units, context, cancel);
+            : await ReadUncheckedAsync(organisation, period, ids, units, context, cancel);
     }
 
     /// <summary>
     /// Reads the figures without checking the viewer's access. The caller shows only the values of units that the
     /// viewer sees.
     /// </summary>
-    internal async Task<KnownFiguresView> OfAnyAsync(
+    internal async Task<KnownFiguresView> ReadUncheckedAsync(
         OrganisationId organisation,
         FigurePeriod period,
         IEnumerable<string> ids,
@@ -113,7 +113,7 @@ public sealed class KnownFigureQueries(
             var isOfEvents = figure.IsFlow && !isOfMeetings && number.IsKnown;
             return new(number.N, number.Of, context.Say(number.Words))
             {
-                IsPartial = isOfEvents && book.Begins(tree.WithinAt(unit, on)) > period.First,
+                IsPartial = isOfEvents && book.FirstKnownDay(tree.WithinAt(unit, on)) > period.First,
             };
         }
     }
@@ -136,47 +136,47 @@ public sealed class KnownFigureQueries(
     ) =>
         source switch
         {
-            FigureSource.Forms => await FromFormsAsync(period, cancel),
-            FigureSource.Cells => Cells(period.Until(context.Today).Last, context.Organisations),
-            FigureSource.MadeFull => MadeFull(book, period.Until(context.Today), context.Organisations),
-            FigureSource.Meetings => await MeetingsAsync(top, period, context),
-            FigureSource.Attendance => await AttendanceAsync(top, period, context, cancel),
+            FigureSource.Forms => await FormsCounterAsync(period, cancel),
+            FigureSource.Cells => CellsCounter(period.Until(context.Today).Last, context.Organisations),
+            FigureSource.MadeFull => MadeFullCounter(book, period.Until(context.Today), context.Organisations),
+            FigureSource.Meetings => await MeetingsCounterAsync(top, period, context),
+            FigureSource.Attendance => await AttendanceCounterAsync(top, period, context, cancel),
         };
 
-    private async Task<Counter> FromFormsAsync(FigurePeriod period, CancellationToken cancel)
+    private async Task<Counter> FormsCounterAsync(FigurePeriod period, CancellationToken cancel)
     {
         var reports = await forms.ReadAsync(period, cancel);
         return (figure, unit) =>
         {
             var lines = reports.GetFigures(unit);
             var sum = new FormRow(null, figure.Name) { Sum = figure.Lines }.GetNumber(lines);
-            return figure.Less is { } less ? new(sum.Since(lines.GetValueOrDefault(less))) : sum;
+            return figure.SubtractedLine is { } less ? new(sum.DifferenceSince(lines.GetValueOrDefault(less))) : sum;
         };
     }
 
-    private static Counter Cells(DateOnly on, OrganisationDirectory tree) =>
+    private static Counter CellsCounter(DateOnly on, OrganisationDirectory tree) =>
         (_, unit) =>
             tree.Get(unit).Exists(on)
                 ? TreeCounts.Count(unit, tree, on, ImmutableDictionary<OrganisationId, CellProfile>.Empty)[Figure.Cells]
                 : FigureNumber.Unknown;
 
-    private static Counter MadeFull(MemberBook book, FigurePeriod days, OrganisationDirectory tree)
+    private static Counter MadeFullCounter(MemberBook book, FigurePeriod days, OrganisationDirectory tree)
     {
         var madeFull = new ByUnit<CountedMember>(book.MadeFull(days), member => tree.PathAt(member.Cell, member.From));
         return (_, unit) =>
             FigureNumber.FromEvents(
                 madeFull[tree.PathAt(unit, days.Last)].Count,
                 days,
-                book.Begins(tree.WithinAt(unit, days.Last))
+                book.FirstKnownDay(tree.WithinAt(unit, days.Last))
             );
     }
 
     /// <summary>Counts the monthly meetings that were held, out of those that the cells had to hold.</summary>
-    private async Task<Counter> MeetingsAsync(OrganisationId top, FigurePeriod period, ViewContext context)
+    private async Task<Counter> MeetingsCounterAsync(OrganisationId top, FigurePeriod period, ViewContext context)
     {
         var tree = context.Organisations;
         var today = context.Today;
-        var owed = await figureStore.OwedAsync(tree.ReachAt(top, today), PeriodsIn(period, months: 1), today);
+        var owed = await figureStore.OwedAsync(tree.PathPrefixAt(top, today), PeriodsIn(period, months: 1), today);
         return (_, unit) =>
             FigureNumber.Sum(
                 from month in owed.Values
@@ -186,7 +186,7 @@ public sealed class KnownFigureQueries(
     }
 
     /// <summary>Counts the members present, out of those expected, over the monthly and thematic meetings.</summary>
-    private async Task<Counter> AttendanceAsync(
+    private async Task<Counter> AttendanceCounterAsync(
         OrganisationId top,
         FigurePeriod period,
         ViewContext context,
@@ -197,7 +197,7 @@ public sealed class KnownFigureQueries(
         var definitions = referenceData.Current.Definitions;
         var found = await meetings.ListAsync(
             (context.Viewer with { HidesRestricted = true }).ForReads(),
-            tree.ReachAt(top, context.Today),
+            tree.PathPrefixAt(top, context.Today),
             [
                 .. definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
                 .. definitions.ProceduresFeeding(FigureFeed.ThematicMeetings),

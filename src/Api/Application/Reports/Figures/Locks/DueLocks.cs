@@ -32,28 +32,28 @@ public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
         if (FormPeriods.Due(context.Today) is not { } period)
             return null;
         var tree = context.Organisations;
-        var own = viewer
+        var viewerUnit = viewer
             .Posts.OrderBy(post => post.Path.Length)
             .Select(post => (OrganisationId?)post.Organisation)
             .FirstOrDefault(unit =>
-                ReportingUnits.Reports(unit!.Value, tree, period.Last)
-                && ReportingUnits.MayKeep(unit.Value, viewer.Person, tree, context.Today)
+                ReportingUnits.IsReportingUnit(unit!.Value, tree, period.Last)
+                && ReportingUnits.MayMaintainFigures(unit.Value, viewer.Person, tree, context.Today)
             );
-        if (own is not { } unit || await locks.FindAsync(unit, period, cancel) is not null)
+        if (viewerUnit is not { } unit || await locks.FindAsync(unit, period, cancel) is not null)
             return null;
-        var day = DayOf(unit, period, context);
+        var day = DueDateOf(unit, period, context);
         return new(
             context.Organisation(unit),
             context.Say(period.Name),
             day,
             context.Today > day,
             $"/figures?tab=forms&unit={unit.Value}&period={FormPeriods.IdOf(period)}",
-            await locks.BelowAsync(unit, period, cancel)
+            await locks.CountLockedBelowAsync(unit, period, cancel)
         );
     }
 
     /// <summary>The last day on which the figures of a period are locked in time.</summary>
-    public static DateOnly DayOf(OrganisationId unit, FigurePeriod period, ViewContext context) =>
+    public static DateOnly DueDateOf(OrganisationId unit, FigurePeriod period, ViewContext context) =>
         DeadlineArithmetic.Due(
             period.Last,
             context.Rules.GetValue(period.IsYear ? YearRule : HalfYearRule, period.Last).Duration.Duration,

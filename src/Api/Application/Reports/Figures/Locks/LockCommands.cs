@@ -58,7 +58,7 @@ public sealed class LockCommands(
         CancellationToken cancel = default
     )
     {
-        if (RefusalOf(viewer, unit) is { } refusal)
+        if (CheckAccess(viewer, unit) is { } refusal)
             return refusal;
         while (true)
         {
@@ -67,7 +67,7 @@ public sealed class LockCommands(
             var decision = FigureLocking.Decide(report, unit, forThoseBelow, clock.Today);
             if (decision.Refusal is not null)
             {
-                var isRepeat = await WasAnsweredAsync(idempotency, queries => database.ReadAsync(default, queries));
+                var isRepeat = await IsRepeatedRequestAsync(idempotency, queries => database.ReadAsync(default, queries));
                 return isRepeat ? 0 : decision.Refusal;
             }
             if (await WriteAsync(viewer, unit, period, report, decision, idempotency) is { } written)
@@ -84,7 +84,7 @@ public sealed class LockCommands(
         Idempotency? idempotency = null
     )
     {
-        if (RefusalOf(viewer, unit) is { } refusal)
+        if (CheckAccess(viewer, unit) is { } refusal)
             return refusal;
         if (Remarks.TooLong(reason) is { } tooLong)
             return tooLong;
@@ -97,7 +97,7 @@ public sealed class LockCommands(
                 var now = clock.Now;
                 var tree = referenceData.Current.Directory;
                 var locked = await FigureLockStore.LockedOrganisationsAsync(period, transaction.ReadAsync);
-                if (await WasAnsweredAsync(idempotency, transaction.ReadAsync))
+                if (await IsRepeatedRequestAsync(idempotency, transaction.ReadAsync))
                     return null;
                 if (!locked.Contains(unit))
                     return NotLocked;
@@ -105,8 +105,8 @@ public sealed class LockCommands(
                     return LockedByParent;
                 var entry = AuditEntryOf(unit, period) with { Reason = reason.Trim() };
                 await transaction.CommitAsync([
-                    FigureLockStore.Undoing(unit, period, now, viewer.Person),
-                    await AuditLog.AddingAsync(
+                    FigureLockStore.BuildUndoCall(unit, period, now, viewer.Person),
+                    await AuditLog.BuildAddCallsAsync(
                         transaction,
                         now,
                         viewer.Person,
@@ -122,12 +122,12 @@ public sealed class LockCommands(
         );
     }
 
-    private Refusal? RefusalOf(Viewer viewer, OrganisationId unit)
+    private Refusal? CheckAccess(Viewer viewer, OrganisationId unit)
     {
         var tree = referenceData.Current.Directory;
         if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, viewer.Today)))
             return Refusals.NotFound;
-        return ReportingUnits.MayKeep(unit, viewer.Person, tree, viewer.Today) ? null : Refusal.NotAllowed;
+        return ReportingUnits.MayMaintainFigures(unit, viewer.Person, tree, viewer.Today) ? null : Refusal.NotAllowed;
     }
 
     /// <returns>null if somebody has locked or reopened figures since they were counted</returns>
@@ -144,27 +144,27 @@ public sealed class LockCommands(
             {
                 await AuditLog.LockAsync(transaction);
                 var now = clock.Now;
-                if (await WasAnsweredAsync(idempotency, transaction.ReadAsync))
+                if (await IsRepeatedRequestAsync(idempotency, transaction.ReadAsync))
                     return 0;
                 var locked = await FigureLockStore.LockedOrganisationsAsync(period, transaction.ReadAsync);
                 if (!locked.SetEquals(report.Locked))
                     return null;
                 var tree = report.Register.Tree;
-                var others = decision.Units.Length - 1;
-                var names = decision.Units.Take(others).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
+                var lowerUnitCount = decision.Units.Length - 1;
+                var names = decision.Units.Take(lowerUnitCount).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
                 var detail =
-                    others == 0
+                    lowerUnitCount == 0
                         ? null
-                        : $"chốt thay {Numbers.Format(others).Vi} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
+                        : $"chốt thay {Numbers.Format(lowerUnitCount).Vi} đơn vị: {string.Join(", ", names)}{(lowerUnitCount > names.Length ? "…" : "")}";
                 var logged = AuditEntryOf(unit, period) with { Detail = detail };
                 await transaction.CommitAsync([
                     .. decision
                         .Units.SelectMany(entry => report.MergedInto(entry.Unit))
-                        .Select(merged => FigureLockStore.Undoing(merged, period, now, viewer.Person)),
+                        .Select(merged => FigureLockStore.BuildUndoCall(merged, period, now, viewer.Person)),
                     .. decision.Units.Select(entry =>
-                        FigureLockStore.Locking(entry.Unit, period, now, viewer.Person, entry.Figures)
+                        FigureLockStore.BuildLockCall(entry.Unit, period, now, viewer.Person, entry.Figures)
                     ),
-                    await AuditLog.AddingAsync(
+                    await AuditLog.BuildAddCallsAsync(
                         transaction,
                         now,
                         viewer.Person,
@@ -179,11 +179,11 @@ public sealed class LockCommands(
             alone: true
         );
 
-    private static async Task<bool> WasAnsweredAsync(Idempotency? idempotency, Func<Query[], Task> read)
+    private static async Task<bool> IsRepeatedRequestAsync(Idempotency? idempotency, Func<Query[], Task> read)
     {
         var answered = false;
         if (idempotency is not null)
-            await read([AuditLog.ReadingEarlierRequest(idempotency, (_, _, _) => answered = true)]);
+            await read([AuditLog.BuildEarlierRequestQuery(idempotency, (_, _, _) => answered = true)]);
         return answered;
     }
 

@@ -36,7 +36,7 @@ public sealed class DutyStatusReader(
         var current = referenceData.Current;
         var today = clock.Today;
         var thresholds = Thresholds.Read(current, today);
-        var path = current.Directory.ReachAt(top, today);
+        var path = current.Directory.PathPrefixAt(top, today);
         var lapses = await store.LapsesAsync(path, LapsedDuties.PeriodsToLoad(current, today, thresholds));
         var closedInBulk = await store.BulkLapsesAsync(path, since: today.AddDays(-thresholds.LapseDays));
         return new(current.InUse, new(lapses, closedInBulk, current, today))
@@ -64,8 +64,8 @@ public sealed class DutyStatusReader(
                 continue;
             var (settled, suggestedSince) = await store.SuggestedAsync(procedure.Id, unit);
             var role = opening.Suggest!.To.FirstOrDefault()?.Role;
-            var thisYear = opening.Every!.InCalendar(today)!;
-            var lastYear = opening.Every.InCalendar(today.AddYears(-1))!;
+            var thisYear = opening.Every!.CalendarPeriodOn(today)!;
+            var lastYear = opening.Every.CalendarPeriodOn(today.AddYears(-1))!;
 
             // an office that began in the last months of a year may have done that year's campaign on paper
             var wasInUse = use.OpenedRecurringCases(unit, by: lastYear.End.AddDays(-thresholds.LapseDays), today);

@@ -82,18 +82,18 @@ internal sealed class LapsedDuties(
     public LapsedDuty? Find(OrganisationId unit, string? duty) =>
         Within(unit).Where(lapse => KeyOf(lapse) == duty).ToArray() is [_, ..] found ? Describe(unit, found) : null;
 
-    private LapsedDuty Describe(OrganisationId unit, Lapse[] ofPeriod)
+    private LapsedDuty Describe(OrganisationId unit, Lapse[] periodLapses)
     {
-        var duty = current.Definitions.Latest(ofPeriod[0].Procedure)!.Name;
-        var period = ofPeriod[0].Period.Name;
-        OrganisationId[] organisations = [.. ofPeriod.Select(lapse => UnitPaths.Last(lapse.UnitPath)).Distinct()];
+        var duty = current.Definitions.Latest(periodLapses[0].Procedure)!.Name;
+        var period = periodLapses[0].Period.Name;
+        OrganisationId[] organisations = [.. periodLapses.Select(lapse => UnitPaths.Last(lapse.UnitPath)).Distinct()];
         var figure = new UnitFigure(
             UnitFigure.Lapsed,
             new($"Bỏ lỡ “{duty.Vi}” {period.Vi}", $"“{duty.En}” missed for {period.En}"),
             new(organisations.Length),
-            Addresses.With($"/figures/list/{UnitFigure.Lapsed}", ("unit", $"{unit}"), ("duty", KeyOf(ofPeriod[0])))
+            Addresses.WithQuery($"/figures/list/{UnitFigure.Lapsed}", ("unit", $"{unit}"), ("duty", KeyOf(periodLapses[0])))
         );
-        return new(figure, organisations, ofPeriod.Min(lapse => lapse.On));
+        return new(figure, organisations, periodLapses.Min(lapse => lapse.On));
     }
 
     private IEnumerable<Lapse> Within(OrganisationId unit) => byPath[current.Directory.PathAt(unit, today)];
@@ -106,9 +106,9 @@ internal sealed class LapsedDuties(
     private static IEnumerable<Period> PeriodsBack(Recurrence every, DateOnly last, DateOnly first)
     {
         for (
-            var period = every.InCalendar(last);
+            var period = every.CalendarPeriodOn(last);
             period?.End >= first;
-            period = every.InCalendar(period.Start.AddDays(-1))
+            period = every.CalendarPeriodOn(period.Start.AddDays(-1))
         )
             yield return period;
     }

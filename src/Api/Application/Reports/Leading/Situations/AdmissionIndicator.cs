@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 /// <summary>
 /// Compares admissions with the plan up to today. In the first weeks of a year, it shows last year's result instead.
 /// </summary>
-internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indicator(top)
+internal sealed class AdmissionIndicator(Overview top, ProcedureUse procedureUse) : Indicator(top)
 {
     public override Text NameInSentence => new("kết nạp", "admissions");
 
@@ -21,7 +21,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             Top.IsYearStart
                 ? Context.Say($"cả năm {LastYear}", $"all of {LastYear}")
                 : Context.Say("so với kế hoạch đến nay", "against the plan to date"),
-            Context.Say(Top.IsYearStart ? MethodOfLastYear : MethodOfPlan) + SmallGapMethod
+            Context.Say(Top.IsYearStart ? MethodOfLastYear : MethodOfPlan) + SmallGapExplanation
         );
 
     private DateOnly Today => Context.Today;
@@ -46,7 +46,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (!use.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
+        if (!procedureUse.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
             return new(Signal.NotInUse);
         var overview = Top with { Unit = unit };
         return Judgement.Determine(
@@ -64,7 +64,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         return admitted with { Number = new(admitted.Number.N, planned > 0 ? planned : null) };
     }
 
-    public override IEnumerable<double?> MonthsOf(OrganisationId unit) => Top.Metrics.AdmittedByMonth(unit);
+    public override IEnumerable<double?> MonthlyValuesOf(OrganisationId unit) => Top.Metrics.AdmittedByMonth(unit);
 
     private DateOnly? BehindSince(OrganisationId unit)
     {
@@ -86,13 +86,13 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
     }
 
     protected override UnitProblem Describe(OrganisationId unit, Signal signal) =>
-        Top.IsYearStart ? OfMissedYear(unit, signal) : OfPace(unit, signal);
+        Top.IsYearStart ? DescribeMissedYear(unit, signal) : DescribePace(unit, signal);
 
-    protected override long? PartOf(UnitProblem problem, OrganisationId unit) =>
+    protected override long? CountInLowerUnit(UnitProblem problem, OrganisationId unit) =>
         problem.Figure == Figure.Admitted && Judge(unit).Signal >= Signal.Fine ? ShortfallOf(unit) : null;
 
     protected override UnitProblem? OtherNews() =>
-        Judge(Top.Unit).Signal == Signal.Unknown && !Top.IsYearStart ? OfMissingTarget() : null;
+        Judge(Top.Unit).Signal == Signal.Unknown && !Top.IsYearStart ? DescribeMissingTarget() : null;
 
     private long? ShortfallOf(OrganisationId unit)
     {
@@ -100,10 +100,10 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         return planned - admitted;
     }
 
-    private UnitProblem OfMissedYear(OrganisationId unit, Signal signal)
+    private UnitProblem DescribeMissedYear(OrganisationId unit, Signal signal)
     {
         var result = FigureOf(unit).Number.Words;
-        var missing = Number(ShortfallOf(unit));
+        var missing = FormatNumber(ShortfallOf(unit));
         return new(
             Figure.Admitted,
             signal,
@@ -117,9 +117,9 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         );
     }
 
-    private UnitProblem OfPace(OrganisationId unit, Signal signal)
+    private UnitProblem DescribePace(OrganisationId unit, Signal signal)
     {
-        var behind = Number(ShortfallOf(unit));
+        var behind = FormatNumber(ShortfallOf(unit));
         var soFar = Top.Metrics.Find(unit, Figure.Admitted).Number.Words;
         var detail = Context.Say($"mới được {soFar.Vi}", $"{soFar.En} so far");
         if (BehindSince(unit) is { } since && SituationWords.DurationSince(since, Today) is var duration)
@@ -140,7 +140,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
     /// <summary>
     /// Without this, a unit that missed its target would appear to have no problem as soon as it stops setting one.
     /// </summary>
-    private UnitProblem? OfMissingTarget()
+    private UnitProblem? DescribeMissingTarget()
     {
         var lastYear = Top.Metrics.AdmittedLastYear(Top.Unit).Number;
         if (lastYear is not { IsKnown: true, Of: not null } || Top.Metrics.ThisYear.Targets.ContainsKey(Top.Unit))

@@ -6,11 +6,11 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Reports.Leading.Situations;
 
 /// <summary>A running campaign. A unit is judged by its cases that are behind a milestone, not by those that are not due yet.</summary>
-/// <param name="below">the counts of each unit directly below</param>
+/// <param name="talliesByUnit">the counts of each unit directly below</param>
 internal sealed class CampaignIndicator(
     Overview top,
     CampaignListView campaign,
-    IReadOnlyDictionary<OrganisationId, Tally> below
+    IReadOnlyDictionary<OrganisationId, Tally> talliesByUnit
 ) : Indicator(top)
 {
     public const string Id = "campaign";
@@ -27,7 +27,7 @@ internal sealed class CampaignIndicator(
                 $"Số hồ sơ đã xong. Kém khi dưới {Thresholds.PlanPoorPercent} % hồ sơ kịp mốc, cần để ý khi có hồ sơ chậm mốc.",
                 $"Completed cases. Behind: fewer than {Thresholds.PlanPoorPercent}% meet their milestones. At "
                     + "risk: any case is behind schedule."
-            ) + SmallGapMethod
+            ) + SmallGapExplanation
         );
 
     public override Judgement Judge(OrganisationId unit)
@@ -44,16 +44,16 @@ internal sealed class CampaignIndicator(
         return scope == 0 ? null : new(Id, campaign.Names, new(done, scope), address);
     }
 
-    public override IEnumerable<double?> MonthsOf(OrganisationId unit) => [];
+    public override IEnumerable<double?> MonthlyValuesOf(OrganisationId unit) => [];
 
-    protected override long? PartOf(UnitProblem problem, OrganisationId unit) => CountsOf(unit).Late;
+    protected override long? CountInLowerUnit(UnitProblem problem, OrganisationId unit) => CountsOf(unit).Late;
 
     protected override UnitProblem Describe(OrganisationId unit, Signal signal)
     {
         var counts = CountsOf(unit);
         var name = Context.Say(campaign.Names);
-        var late = Number(counts.Late);
-        var done = $"{Number(counts.Done)}/{Number(counts.Scope)}";
+        var late = FormatNumber(counts.Late);
+        var done = $"{FormatNumber(counts.Done)}/{FormatNumber(counts.Scope)}";
         var duration = SituationWords.DurationSince(campaign.LaunchedOn.AddDays(1), Context.Today);
         return new(
             Id,
@@ -72,6 +72,6 @@ internal sealed class CampaignIndicator(
     {
         if (unit == Top.Unit)
             return (campaign.Scope, campaign.Done, campaign.Late);
-        return below.TryGetValue(unit, out var tally) ? (tally.Scope, tally.Done, tally.Late) : default;
+        return talliesByUnit.TryGetValue(unit, out var tally) ? (tally.Scope, tally.Done, tally.Late) : default;
     }
 }

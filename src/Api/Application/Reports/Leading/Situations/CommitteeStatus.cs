@@ -40,7 +40,7 @@ internal sealed class CommitteeStatus
     {
         var lapsed = Duties.Lapses.Latest(Top.Unit, Top.Context.Today.AddDays(-Top.Metrics.Thresholds.LapseDays));
         NewsLine?[] statutory = [StatutoryNews.DescribeMissed(Top), StatutoryNews.DescribeNear(Top, Duties)];
-        NewsLine?[] byWeight =
+        NewsLine?[] otherNews =
         [
             Meetings.News(Heat.IsInNews),
             Admissions.News(Heat.IsInNews),
@@ -51,7 +51,7 @@ internal sealed class CommitteeStatus
             Late.IsReportedElsewhere(Heat.IsInNews) ? null : Late.News(Heat.IsInNews),
             Campaign?.News(Heat.IsInNews),
         ];
-        return [.. statutory.OfType<NewsLine>(), .. byWeight.OfType<NewsLine>().OrderByDescending(line => line.Signal)];
+        return [.. statutory.OfType<NewsLine>(), .. otherNews.OfType<NewsLine>().OrderByDescending(line => line.Signal)];
     }
 
     public SituationView View(PersonId reader) => new(News(reader), FollowUpTally, Heat.Weakest(), Heat.Tiles());

@@ -111,7 +111,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             : context.Say($"{task.Name} trả lời", $"{task.Name} replied");
         if (task.Urging.Answer?.ReplaceLineEndings(" ") is not { } answer)
             return words;
-        var quoted = answer.Length > MaxAnswerLength ? $"{Spelling.Cut(answer, MaxAnswerLength)}…" : answer;
+        var quoted = answer.Length > MaxAnswerLength ? $"{Spelling.Truncate(answer, MaxAnswerLength)}…" : answer;
         return $"{words}: “{quoted}”";
     }
 
@@ -138,10 +138,10 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
                 .OrderBy(result => (result.State, result.Promise?.PromisedDay, result.Latest.Urging.Person)),
         ];
 
-    private Result ResultOf(IEnumerable<FollowedUpTask> ofPerson)
+    private Result ResultOf(IEnumerable<FollowedUpTask> personTasks)
     {
-        var latest = ofPerson.First();
-        var promise = ofPerson.FirstOrDefault(task => task is { IsOpen: true, Urging.PromisedDay: not null })?.Urging;
+        var latest = personTasks.First();
+        var promise = personTasks.FirstOrDefault(task => task is { IsOpen: true, Urging.PromisedDay: not null })?.Urging;
         var state = latest switch
         {
             { IsOpen: false } => State.Ended,

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 internal sealed partial class HeatMap
 {
     private const int MaxRows = 7;
-    private const int MaxNamed = 3;
+    private const int MaxUnitsInNews = 3;
 
     private readonly Overview top;
     private readonly IReadOnlyList<Indicator> indicators;
@@ -28,16 +28,16 @@ internal sealed partial class HeatMap
 
     private ViewContext Context => top.Context;
 
-    private OrganisationId[] InNews =>
+    private OrganisationId[] UnitsInNews =>
         field ??= [
-            .. WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MaxNamed).Select(unit => unit.Id),
+            .. WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MaxUnitsInNews).Select(unit => unit.Id),
         ];
 
     public TileView[] Tiles() =>
         [
             .. from unit in units
             let name = Context.OrganisationName(unit.Id)
-            let label = KindOfUnit().Replace(name, "")
+            let label = UnitKindPattern().Replace(name, "")
             select new TileView(unit.Id.Value, name, label, unit.Signal),
         ];
 
@@ -56,17 +56,17 @@ internal sealed partial class HeatMap
     }
 
     /// <summary>A headline for each of the weakest units, with its worst duty.</summary>
-    public IEnumerable<NewsLine> News() => InNews.Select(HeadlineOf);
+    public IEnumerable<NewsLine> News() => UnitsInNews.Select(HeadlineOf);
 
     /// <summary>Whether the <see cref="News"/> already reports a unit's problem with this figure.</summary>
     public bool IsInNews(OrganisationId unit, string figure) =>
-        InNews.Contains(unit) && ProblemsOf(unit).Any(problem => problem.Figure == figure);
+        UnitsInNews.Contains(unit) && ProblemsOf(unit).Any(problem => problem.Figure == figure);
 
     /// <summary>Counts the units that are behind, by duty, if the headlines do not name them all.</summary>
     public NewsLine? NewsOfAllPoor()
     {
         var poor = units.Count(unit => unit.Signal == Signal.Poor);
-        if (poor <= MaxNamed)
+        if (poor <= MaxUnitsInNews)
             return null;
         var byDuty =
             from indicator in indicators.Index()
@@ -103,7 +103,7 @@ internal sealed partial class HeatMap
         var worst = problems[0];
         return worst.AsNewsOf(unit, Context) with
         {
-            Detail = SituationWords.Joined(
+            Detail = SituationWords.JoinNonEmpty(
                 problems.Skip(1).Select(other => other.Words).Prepend(worst.Detail).Append(followUps.NoteOn(unit))
             ),
             Button = Context.Say("Xem và đôn đốc", "Follow up"),
@@ -130,7 +130,7 @@ internal sealed partial class HeatMap
 
         HeatCellView CellOf(Indicator indicator, Judgement judgement) =>
             judgement.Signal != Signal.NotInUse && indicator.FigureOf(unit.Id) is { } figure
-                ? new(judgement.Signal, top.View(figure), [.. indicator.MonthsOf(unit.Id)])
+                ? new(judgement.Signal, top.ToView(figure), [.. indicator.MonthlyValuesOf(unit.Id)])
                 : new(judgement.Signal, Figure: null, Months: []);
     }
 
@@ -142,7 +142,7 @@ internal sealed partial class HeatMap
         if (hasWeakFigure && Context.Leads(unit.Id))
             return Offer(new FigureFollowUpQuery(unit.Id.Value).Address);
         var filter = new OverdueFilter(unit.Id) { WhereHeld = true };
-        return Context.Actionable(top.Late.List(filter), filter).Any() ? Offer(filter.FollowUpAddress) : null;
+        return Context.FilterActionable(top.Late.List(filter), filter).Any() ? Offer(filter.FollowUpAddress) : null;
 
         FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Follow up"), address) { IsOffer = true };
     }
@@ -150,7 +150,7 @@ internal sealed partial class HeatMap
     [GeneratedRegex(
         "^(Đảng bộ|Chi bộ)( bộ phận| xã| phường| đặc khu)? |^Party Organisation of (the )?| (Party Organisation|Commune|Ward)\\b"
     )]
-    private static partial Regex KindOfUnit();
+    private static partial Regex UnitKindPattern();
 
     /// <param name="Cells">one for each indicator</param>
     private sealed record JudgedUnit(OrganisationId Id, Judgement[] Cells)

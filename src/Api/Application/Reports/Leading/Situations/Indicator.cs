@@ -33,7 +33,7 @@ internal abstract class Indicator(Overview top)
     public abstract UnitFigure? FigureOf(OrganisationId unit);
 
     /// <summary>The values for the small trend chart, the earliest first.</summary>
-    public abstract IEnumerable<double?> MonthsOf(OrganisationId unit);
+    public abstract IEnumerable<double?> MonthlyValuesOf(OrganisationId unit);
 
     /// <summary>Null unless the unit is behind or at risk.</summary>
     public UnitProblem? ProblemOf(OrganisationId unit) =>
@@ -46,18 +46,18 @@ internal abstract class Indicator(Overview top)
         if ((ProblemOf(Top.Unit) ?? OtherNews()) is not { } problem)
             return null;
         var line = problem.AsNewsOf(Top.Unit, Context);
-        return line with { Detail = SituationWords.Joined(line.Detail, DescribeWorstUnit(problem, isInNews)) };
+        return line with { Detail = SituationWords.JoinNonEmpty(line.Detail, DescribeWorstUnit(problem, isInNews)) };
     }
 
     protected abstract UnitProblem Describe(OrganisationId unit, Signal signal);
 
     /// <summary>Counts how many of a problem's cells, people or tasks belong to a lower unit.</summary>
-    protected abstract long? PartOf(UnitProblem problem, OrganisationId unit);
+    protected abstract long? CountInLowerUnit(UnitProblem problem, OrganisationId unit);
 
     /// <summary>A problem to report even though the unit as a whole is on track.</summary>
     protected virtual UnitProblem? OtherNews() => null;
 
-    protected string SmallGapMethod =>
+    protected string SmallGapExplanation =>
         Context.Say(
             $" Thiếu ít (không quá {Thresholds.SmallGapMost} và không quá {Thresholds.SmallGapPercent} %) vẫn là ổn.",
             $" A small shortfall (no more than {Thresholds.SmallGapMost} and no more than "
@@ -67,14 +67,14 @@ internal abstract class Indicator(Overview top)
     private string? DescribeWorstUnit(UnitProblem problem, Func<OrganisationId, string, bool> isInNews)
     {
         var worst = Top
-            .Below.Select(child => (child.Unit, Count: PartOf(problem, child.Unit)))
+            .Below.Select(child => (child.Unit, Count: CountInLowerUnit(problem, child.Unit)))
             .DefaultIfEmpty()
             .MaxBy(part => part.Count);
         if (worst.Count is not > 1 || isInNews(worst.Unit, problem.Figure))
             return null;
-        var place = $"{Context.Organisation(worst.Unit).Name} ({Number(worst.Count)})";
+        var place = $"{Context.Organisation(worst.Unit).Name} ({FormatNumber(worst.Count)})";
         return Context.Say($"nhiều nhất ở {place}", $"{place} has the most");
     }
 
-    protected string Number(long? number) => Context.Number(number ?? 0);
+    protected string FormatNumber(long? number) => Context.Number(number ?? 0);
 }

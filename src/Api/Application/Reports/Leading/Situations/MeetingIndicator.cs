@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 /// The cells that met in the last complete month, or in an adjacent month whose result is worse. Only recorded meetings
 /// count.
 /// </summary>
-internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicator(top)
+internal sealed class MeetingIndicator(Overview top, ProcedureUse procedureUse) : Indicator(top)
 {
     public override Text NameInSentence => new("sinh hoạt chi bộ", "cell meetings");
 
@@ -31,40 +31,40 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
 
     private MeetingMetrics Meetings => Top.Metrics.Meetings;
 
-    private Period TopMonth => field ??= MonthOf(Top.Unit);
+    private Period TopMonth => field ??= WorstMonthOf(Top.Unit);
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (!use.FeedHasBegun(FigureFeed.RegularMeetings, unit, Context.Today))
+        if (!procedureUse.FeedHasBegun(FigureFeed.RegularMeetings, unit, Context.Today))
             return new(Signal.NotInUse);
-        var met = InTime(unit, MonthOf(unit));
+        var met = OnTimeShare(unit, WorstMonthOf(unit));
         return Judgement.Determine(Thresholds.JudgeMeetings(met), met);
     }
 
     public override UnitFigure FigureOf(OrganisationId unit)
     {
-        var month = MonthOf(unit);
+        var month = WorstMonthOf(unit);
         var met = Meetings.Met(unit, month);
-        var inTime = InTime(unit, month);
-        var overdue = Number(inTime.Of - inTime.N);
-        var note = SituationWords.Joined(
+        var inTime = OnTimeShare(unit, month);
+        var overdue = FormatNumber(inTime.Of - inTime.N);
+        var note = SituationWords.JoinNonEmpty(
             month == TopMonth || !met.Number.IsKnown ? null : Context.Say(month.Name),
             inTime.N == met.Number.N ? null : Context.Say($"{overdue} quá hạn", $"{overdue} overdue")
         );
         return met with { Note = note.Length == 0 ? null : new Text(note) };
     }
 
-    public override IEnumerable<double?> MonthsOf(OrganisationId unit) =>
+    public override IEnumerable<double?> MonthlyValuesOf(OrganisationId unit) =>
         Meetings.ClosedMonths.Select(month => Meetings.Met(unit, month).Number).Select(met => (double?)met.N / met.Of);
 
-    protected override long? PartOf(UnitProblem problem, OrganisationId unit) =>
+    protected override long? CountInLowerUnit(UnitProblem problem, OrganisationId unit) =>
         (problem.Figure == UnitFigure.Paused ? Meetings.Paused(unit) : Meetings.NotMet(unit, TopMonth)).Count();
 
     protected override UnitProblem Describe(OrganisationId unit, Signal signal)
     {
-        var month = MonthOf(unit);
+        var month = WorstMonthOf(unit);
         var figure = Meetings.NotMetFigure(unit, month);
-        var share = $"{Number(figure.Number.N)}/{Number(Meetings.Owed(unit, month).Count)}";
+        var share = $"{FormatNumber(figure.Number.N)}/{FormatNumber(Meetings.Owed(unit, month).Count)}";
         var words =
             month == Meetings.LastMonth
                 ? Context.Say(
@@ -99,34 +99,34 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
                 namedMonth = since;
             }
             else
-                longPauseNote = $"{Context.Say("trong đó", "of these,")} {Number(longPauses.Length)} {pause}";
+                longPauseNote = $"{Context.Say("trong đó", "of these,")} {FormatNumber(longPauses.Length)} {pause}";
         }
-        var detail = SituationWords.Joined(longPauseNote, EarlierMonths(unit, namedMonth));
+        var detail = SituationWords.JoinNonEmpty(longPauseNote, DescribeEarlierMonths(unit, namedMonth));
         return new(UnitFigure.Met, signal, words, detail, ButtonLabel(figure.Number.N), figure.Address!);
     }
 
     /// <summary>Returns the worst month, or the later one if there is a tie.</summary>
-    private Period MonthOf(OrganisationId unit)
+    private Period WorstMonthOf(OrganisationId unit)
     {
-        var overdue = Meetings.OpenMonths.Where(month =>
+        var candidates = Meetings.OpenMonths.Where(month =>
             month == Meetings.LastCompleteMonth || Meetings.NotMet(unit, month).Any() || IsCompleteLikeTop(month)
         );
-        return overdue
+        return candidates
             .Append(Meetings.LastMonth)
-            .MaxBy(month => (Thresholds.JudgeMeetings(InTime(unit, month)), month.Start))!;
+            .MaxBy(month => (Thresholds.JudgeMeetings(OnTimeShare(unit, month)), month.Start))!;
 
         bool IsCompleteLikeTop(Period month) =>
             unit != Top.Unit && month == TopMonth && Meetings.Owed(unit, month).All(meeting => meeting.IsHeld);
     }
 
     /// <summary>The cells that have met or still have time, out of all that must hold the meeting.</summary>
-    private FigureNumber InTime(OrganisationId unit, Period month)
+    private FigureNumber OnTimeShare(OrganisationId unit, Period month)
     {
         var owed = Meetings.Owed(unit, month).Count;
         return owed == 0 ? FigureNumber.Unknown : new(owed - Meetings.NotMet(unit, month).Count(), owed);
     }
 
-    private string? EarlierMonths(OrganisationId unit, Period namedMonth)
+    private string? DescribeEarlierMonths(OrganisationId unit, Period namedMonth)
     {
         var months = WeakMonths(unit).Count();
         if (months == 0 || months == 1 && namedMonth == Meetings.LastMonth)
@@ -136,8 +136,8 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         var words = Context.Say($"{met.Vi} chi bộ đã họp {last.Vi}", $"{met.En} cells met in {last.En}");
         if (months > 1)
             words += Context.Say(
-                $", đã {Months(months)} liền có chi bộ chưa ghi nhận họp",
-                $", with meetings not recorded for {Months(months)} in a row"
+                $", đã {FormatMonthCount(months)} liền có chi bộ chưa ghi nhận họp",
+                $", with meetings not recorded for {FormatMonthCount(months)} in a row"
             );
         return words;
     }
@@ -148,8 +148,8 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         var paused = Top.Metrics.Find(Top.Unit, UnitFigure.Paused);
         if (paused.Number.N is not > 0 || Judge(Top.Unit).Signal == Signal.NotInUse)
             return null;
-        var count = Number(paused.Number.N);
-        var longest = Months(Meetings.MaxPause(Top.Unit));
+        var count = FormatNumber(paused.Number.N);
+        var longest = FormatMonthCount(Meetings.MaxPause(Top.Unit));
         return new(
             UnitFigure.Paused,
             Signal.Poor,
@@ -167,14 +167,14 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
     private IEnumerable<Period> WeakMonths(OrganisationId unit) =>
         Meetings
             .ClosedMonths.Reverse()
-            .TakeWhile(month => Thresholds.JudgeMeetings(InTime(unit, month)) >= Signal.Watch);
+            .TakeWhile(month => Thresholds.JudgeMeetings(OnTimeShare(unit, month)) >= Signal.Watch);
 
     /// <summary>Says "at least" if the count covers all loaded months.</summary>
-    private string Months(int count) =>
+    private string FormatMonthCount(int count) =>
         count == Meetings.ClosedMonths.Count
             ? Context.Say($"ít nhất {count} tháng", $"at least {Plural.Format(count, "month")}")
             : Context.Say($"{count} tháng", Plural.Format(count, "month"));
 
     private string ButtonLabel(long? count) =>
-        Context.Say($"Xem {Number(count)} chi bộ", $"View {Plural.Format(count ?? 0, "cell")}");
+        Context.Say($"Xem {FormatNumber(count)} chi bộ", $"View {Plural.Format(count ?? 0, "cell")}");
 }

@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 
 /// <summary>The tasks that are overdue today. Earlier counts come only from the weekly briefs.</summary>
 /// <param name="monthEnds">the figures of the last brief of each month</param>
-internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnlyList<WeekFigures> monthEnds)
+internal sealed class OverdueIndicator(Overview top, ProcedureUse procedureUse, IReadOnlyList<WeekFigures> monthEnds)
     : Indicator(top)
 {
     public override Text NameInSentence => new("việc quá hạn", "overdue tasks");
@@ -31,7 +31,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
     public override Judgement Judge(OrganisationId unit)
     {
         if (Top.Late.WaitingIn(unit) is not { } overdue)
-            return new(use.AnyWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
+            return new(procedureUse.IsAnyInUseWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
         var count = overdue.Items.Count;
         var signal = Thresholds.JudgeLate(count, overdue.Days, Context.CellsIn(unit));
         return new(signal, Gap: count);
@@ -39,10 +39,10 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
 
     public override UnitFigure FigureOf(OrganisationId unit) => (Top with { Unit = unit }).HeldLateFigure;
 
-    public override IEnumerable<double?> MonthsOf(OrganisationId unit)
+    public override IEnumerable<double?> MonthlyValuesOf(OrganisationId unit)
     {
         var now = FigureOf(unit);
-        var key = unit == Top.Unit ? WeekKeys.Create(now) : WeekKeys.OfLateAt(unit);
+        var key = unit == Top.Unit ? WeekKeys.Create(now) : WeekKeys.ForOverdueAt(unit);
         foreach (var month in Top.Metrics.Meetings.Months.SkipLast(1))
             yield return monthEnds.FirstOrDefault(week => month.Contains(week.Day))?.Numbers.GetValueOrDefault(key);
         yield return now.Number.N;
@@ -53,20 +53,20 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
     /// </summary>
     public bool IsReportedElsewhere(Func<OrganisationId, string, bool> isInNews)
     {
-        var told = Top
+        var alreadyReported = Top
             .Below.Where(child => isInNews(child.Unit, UnitFigure.Late))
             .SelectMany(child => Top.Late.WaitingIn(child.Unit)!.Items);
         var all = Top.Late.WaitingIn(Top.Unit)?.Items ?? [];
-        return 2 * told.Union(all.Where(item => item.IsStatutory)).Count() > all.Count;
+        return 2 * alreadyReported.Union(all.Where(item => item.IsStatutory)).Count() > all.Count;
     }
 
-    protected override long? PartOf(UnitProblem problem, OrganisationId unit) =>
+    protected override long? CountInLowerUnit(UnitProblem problem, OrganisationId unit) =>
         Top.Late.Count(new(unit) { WhereHeld = true });
 
     protected override UnitProblem Describe(OrganisationId unit, Signal signal)
     {
         var overdue = Top.Late.WaitingIn(unit)!;
-        var count = Number(overdue.Items.Count);
+        var count = FormatNumber(overdue.Items.Count);
         return new(
             UnitFigure.Late,
             signal,
@@ -74,7 +74,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
                 $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
                 $"{Plural.Format(overdue.Items.Count, "overdue task")} (longest delay: {Plural.Format(overdue.Days, "working day")})"
             ),
-            OverdueWords.CauseOf(overdue, Top.Late, Context),
+            OverdueWords.DescribeCause(overdue, Top.Late, Context),
             Context.Say("Xem ai giữ", "View assignees"),
             overdue.Filter.Address
         );

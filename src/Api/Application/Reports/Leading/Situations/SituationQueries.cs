@@ -43,18 +43,18 @@ public sealed class SituationQueries(
     internal async Task<CommitteeStatus> ReadAsync(OrganisationId unit, ViewContext context)
     {
         var thresholds = metrics.Thresholds;
-        var readingDuties = duties.ReadAsync(unit);
-        var readingCampaigns = campaigns.RunningAsync(unit);
-        var readingFollowUps = FollowUpsAsync(unit, context, thresholds);
+        var dutiesTask = duties.ReadAsync(unit);
+        var campaignsTask = campaigns.RunningAsync(unit);
+        var followUpsTask = FollowUpsAsync(unit, context, thresholds);
         var top = await units.OverviewAsync(unit, context);
-        var dutyStatus = await readingDuties;
-        var running = await readingCampaigns;
+        var dutyStatus = await dutiesTask;
+        var running = await campaignsTask;
         return new()
         {
             Top = top,
             Duties = dutyStatus,
             Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, thresholds),
-            FollowUps = new(await readingFollowUps, context),
+            FollowUps = new(await followUpsTask, context),
             Campaigns = running,
             Campaign = await CampaignAsync(top, running),
             MonthEnds = await weeks.MonthEndsAsync(unit, top.Metrics.Meetings.Months[0].Start),
@@ -98,17 +98,17 @@ public sealed class SituationQueries(
     {
         var tree = context.Organisations;
         var since = context.Today.AddDays(-thresholds.FollowUpDays);
-        var ofWork = await followUpStore.WithinAsync(tree.ReachAt(unit, context.Today), since, context.Today);
-        var ofFigures =
+        var taskFollowUps = await followUpStore.WithinAsync(tree.PathPrefixAt(unit, context.Today), since, context.Today);
+        var figureFollowUps =
             from sent in await followUpStore.ListForFiguresAsync(since)
             let place = new OrganisationId(sent.Urging.Figures[0].Unit)
             where tree.Find(place) is not null
             select new FollowedUpTask(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsOpen: true);
-        return [.. ofWork, .. ofFigures];
+        return [.. taskFollowUps, .. figureFollowUps];
     }
 
     private async Task<CampaignIndicator?> CampaignAsync(Overview top, IEnumerable<CampaignListView> running) =>
         running.MaxBy(campaign => campaign.Late) is { } campaign
-            ? new(top, campaign, await campaigns.BelowAsync(top.Unit, campaign))
+            ? new(top, campaign, await campaigns.CountByChildUnitAsync(top.Unit, campaign))
             : null;
 }

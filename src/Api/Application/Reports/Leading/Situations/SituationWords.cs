@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 /// <summary>The words that the page, the email and the files share.</summary>
 public static class SituationWords
 {
-    private const int DaysOfWeek = 7;
+    private const int DaysPerWeek = 7;
 
     public static readonly Text TopNews = new("Điều cần biết trước", "Top priorities");
     public static readonly Text SavedViews = new("Báo cáo đã lưu", "Saved views");
@@ -40,14 +40,14 @@ public static class SituationWords
     }
 
     /// <summary>Joins the parts of a detail with semicolons, and skips the empty ones.</summary>
-    internal static string Joined(params IEnumerable<string?> parts) =>
+    internal static string JoinNonEmpty(params IEnumerable<string?> parts) =>
         string.Join("; ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
     /// <summary>"3 ngày", "6 tuần". The first and the last day both count.</summary>
     internal static Text DurationSince(DateOnly since, DateOnly today)
     {
         var days = today.DayNumber - since.DayNumber + 1;
-        var weeks = days / DaysOfWeek;
+        var weeks = days / DaysPerWeek;
         return weeks < 2 ? new($"{days} ngày", Plural.Format(days, "day")) : new($"{weeks} tuần", $"{weeks} weeks");
     }
 }

@@ -16,7 +16,7 @@ internal static class StatutoryNews
             return null;
         var context = top.Context;
         var days = top.Late.DaysLate(oldest);
-        var task = TaskOf(top.Late.StepName(oldest), top.Late.ProcedureName(oldest), oldest.Case.Organisation, context);
+        var task = DescribeTask(top.Late.StepName(oldest), top.Late.ProcedureName(oldest), oldest.Case.Organisation, context);
         var detail = context.Say(
             $"{task} quá {days} ngày làm việc",
             $"{task} is {Plural.Format(days, "working day")} late"
@@ -49,7 +49,7 @@ internal static class StatutoryNews
         )
             return null;
         var count = near.Sum(limits => limits.Count);
-        var task = TaskOf(
+        var task = DescribeTask(
             OverdueTasks.NameOf(first.Of, definition),
             definition.Name,
             UnitPaths.Last(first.UnitPath),
@@ -59,19 +59,19 @@ internal static class StatutoryNews
         return new(
             Signal.Watch,
             context.Say(
-                $"{context.Number(count)} hạn pháp định sẽ hết trong {NearLimitStore.Days} ngày tới",
-                $"{Plural.Format(count, "statutory deadline ends", "statutory deadlines end")} within {NearLimitStore.Days} days"
+                $"{context.Number(count)} hạn pháp định sẽ hết trong {NearLimitStore.DaysAhead} ngày tới",
+                $"{Plural.Format(count, "statutory deadline ends", "statutory deadlines end")} within {NearLimitStore.DaysAhead} days"
             ),
             count == 1 ? detail : context.Say($"sớm nhất: {detail}", $"the first: {detail}"),
             context.Say("Đôn đốc trước hạn", "Follow up in time"),
-            Addresses.With("/cases", ("due", "near"), ("organisation", $"{top.Unit}"))
+            Addresses.WithQuery("/cases", ("due", "near"), ("organisation", $"{top.Unit}"))
         )
         {
             Icon = "calendar-clock",
         };
     }
 
-    private static string TaskOf(Text step, Text procedure, OrganisationId organisation, ViewContext context)
+    private static string DescribeTask(Text step, Text procedure, OrganisationId organisation, ViewContext context)
     {
         var place = context.Organisation(organisation).Label;
         return context.Say($"“{step.Vi}” ({procedure.Vi}) ở {place}", $"“{step.En}” ({procedure.En}) at {place}");

@@ -28,8 +28,8 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         var requested = query.Figure?.Split('/') switch
         {
             null => problems,
-            [FigureFollowUpQuery.Board, ..] => await ListForBoardAsync(query, top.Context),
-            [FigureFollowUpQuery.Records, var kind, ..] => await ListForRecordsAsync(kind, query, top.Context),
+            [FigureFollowUpQuery.BoardPrefix, ..] => await ListForBoardAsync(query, top.Context),
+            [FigureFollowUpQuery.RecordsPrefix, var kind, ..] => await ListForRecordsAsync(kind, query, top.Context),
             _ => Find(situation, top.Unit, query) is { } found ? [ChoiceOf(found, top)] : [],
         };
         var first = requested.Select(choice => choice with { IsSuggested = (query.Figure ?? choice.Id) == choice.Id });
@@ -37,7 +37,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
     }
 
     /// <summary>The units directly below, each with its own number, or else with its worst problem.</summary>
-    internal static IEnumerable<CountLink> Below(CommitteeStatus situation, FigureFollowUpQuery query)
+    internal static IEnumerable<CountLink> LinksToUnitsBelow(CommitteeStatus situation, FigureFollowUpQuery query)
     {
         var context = situation.Top.Context;
         return from unit in situation.Heat.UnitsByWeakness()
@@ -66,7 +66,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
 
     private static FigureChoice ChoiceOf(UnitFigure figure, Overview top)
     {
-        var view = top.View(figure);
+        var view = top.ToView(figure);
         var note = view.Note is null ? "" : $" ({view.Note})";
         return new(view.Id, $"{view.Name}: {view.Number}{note}", view.Address ?? $"/?unit={top.Unit}");
     }
@@ -75,11 +75,11 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
     {
         if (await board.BoardAsync(context.Viewer, new(query.Unit, query.Period), context.Language) is not { } view)
             return [];
-        var page = Addresses.With("/figures", ("unit", $"{query.Unit}"), ("period", query.Period));
+        var page = Addresses.WithQuery("/figures", ("unit", $"{query.Unit}"), ("period", query.Period));
         return from line in view.Lines.Concat(view.Kinds)
             where line is { Id: not Figure.Disciplined, NotInUse: false }
             select new FigureChoice(
-                $"{FigureFollowUpQuery.Board}/{line.Id}",
+                $"{FigureFollowUpQuery.BoardPrefix}/{line.Id}",
                 $"{line.Name}, {view.Period}: {line.Number}",
                 line.List ?? page
             );
@@ -99,12 +99,12 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
             where book.Kind == kind
             from figure in book.Figures.Index()
             select new FigureChoice(
-                $"{FigureFollowUpQuery.Records}/{kind}/{figure.Index}",
+                $"{FigureFollowUpQuery.RecordsPrefix}/{kind}/{figure.Index}",
                 $"{figure.Item.Name}, {period}: {figure.Item.Words}",
                 figure.Item.Address ?? book.Address
             );
     }
 
     internal bool IsUnrestrictedKind(string kind, DateOnly today) =>
-        referenceData.Current.Rules.OfficeKind(kind, today) is { IsRestricted: false };
+        referenceData.Current.Rules.FindOfficeKind(kind, today) is { IsRestricted: false };
 }

@@ -11,10 +11,10 @@ namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 /// <param name="Period">as the figure's list names it: a month, a period of the board, or a lapsed duty</param>
 public sealed record FigureFollowUpQuery(int Unit, string? Figure = null, string? Period = null)
 {
-    public const string Board = "board";
-    public const string Records = "records";
+    public const string BoardPrefix = "board";
+    public const string RecordsPrefix = "records";
 
-    public string Address => Addresses.With($"/units/{Unit}/urge", ("figure", Figure), ("period", Period));
+    public string Address => Addresses.WithQuery($"/units/{Unit}/urge", ("figure", Figure), ("period", Period));
 }
 
 /// <summary>A figure that can be followed up.</summary>

@@ -26,18 +26,18 @@ public sealed class FigureFollowUps(
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (
-            query.Figure?.Split('/') is [FigureFollowUpQuery.Records, var kind, ..]
+            query.Figure?.Split('/') is [FigureFollowUpQuery.RecordsPrefix, var kind, ..]
             && !choices.IsUnrestrictedKind(kind, context.Today)
         )
             return false;
-        return LedUnit(query, context) is not null && Leadership.CommitteeOf(viewer, context.Organisations) is not null;
+        return UnitIfLedByViewer(query, context) is not null && Leadership.CommitteeOf(viewer, context.Organisations) is not null;
     }
 
     /// <summary>Null for a unit that the viewer does not lead.</summary>
     public async Task<FigureFollowUpPreview?> PreviewAsync(Viewer viewer, FigureFollowUpQuery query, Language language)
     {
         var context = views.Context(viewer, language);
-        if (LedUnit(query, context) is not { } unit)
+        if (UnitIfLedByViewer(query, context) is not { } unit)
             return null;
         var situation = await situations.ReadAsync(unit, context);
         var isOwnUnit = Leadership.CommitteeOf(viewer, context.Organisations) == unit;
@@ -45,7 +45,7 @@ public sealed class FigureFollowUps(
             context.Organisation(unit),
             await choices.ListAsync(situation, query),
             await ReceiversAsync(unit, context),
-            isOwnUnit ? [.. FigureChoices.Below(situation, query)] : []
+            isOwnUnit ? [.. FigureChoices.LinksToUnitsBelow(situation, query)] : []
         );
     }
 
@@ -78,7 +78,7 @@ public sealed class FigureFollowUps(
         return await commands.SendAsync(followUp, receiver.Name, now);
     }
 
-    private static OrganisationId? LedUnit(FigureFollowUpQuery query, ViewContext context) =>
+    private static OrganisationId? UnitIfLedByViewer(FigureFollowUpQuery query, ViewContext context) =>
         FigureQueries.UnitOf(context.Viewer, query.Unit, context) is { } unit && context.Leads(unit) ? unit : null;
 
     /// <summary>The unit's leaders who can sign in. If it has none, the next level is responsible for it.</summary>

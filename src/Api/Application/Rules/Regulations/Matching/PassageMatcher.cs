@@ -8,19 +8,19 @@ namespace Procedures.Api.Application.Rules.Regulations.Matching;
 /// </summary>
 public static class PassageMatcher
 {
-    private const int Suggestions = 3;
+    private const int MaxSuggestions = 3;
 
     // factors of a clause's score
-    private const double IfCited = 1.8;
-    private const double IfLikeQuantity = 1.8;
+    private const double CitedFactor = 1.8;
+    private const double LikeQuantityFactor = 1.8;
 
     /// <summary>
     /// A match is doubtful if another clause reaches this share of the best score and states a different quantity.
     /// </summary>
-    private const double CloseRunnerUp = 0.88;
+    private const double CloseRunnerUpRatio = 0.88;
 
     /// <summary>A clause that is not cited must have this share of the value's words.</summary>
-    private const double LeastCoverage = 0.4;
+    private const double MinCoverage = 0.4;
 
     private sealed record Candidate(int Clause, double Score, double Coverage, bool IsCited);
 
@@ -38,7 +38,7 @@ public static class PassageMatcher
     public static int[] Search(RegulationText text, string typed, int count)
     {
         var scored = text.Score(Terms.Split(typed).ToHashSet()).OrderByDescending(clause => clause.Value.Score);
-        return [.. text.Cited(typed).Concat(scored.Select(clause => clause.Key)).Distinct().Take(count)];
+        return [.. text.FindCited(typed).Concat(scored.Select(clause => clause.Key)).Distinct().Take(count)];
     }
 
     public static bool HaveSameWords(Clause one, Clause other) =>
@@ -59,7 +59,7 @@ public static class PassageMatcher
         return
         [
             .. chosen
-                .Concat(ranked.DistinctBy(candidate => candidate.Clause).Take(Suggestions))
+                .Concat(ranked.DistinctBy(candidate => candidate.Clause).Take(MaxSuggestions))
                 .DistinctBy(candidate => candidate.Clause),
         ];
 
@@ -67,16 +67,16 @@ public static class PassageMatcher
         {
             var isCited = cited.Any(text.Clauses[index].IsWithin);
             // a clause may only explain a quantity that the clause above it states
-            var stating =
+            var statingClause =
                 !HasLikeQuantity(index) && text.Clauses[index].Parent is { } parent && HasLikeQuantity(parent)
                     ? parent
                     : index;
-            var factor = (isCited ? IfCited : 1) * (HasLikeQuantity(stating) ? IfLikeQuantity : 1);
-            return new(stating, score.Score * factor, score.Coverage, isCited);
+            var factor = (isCited ? CitedFactor : 1) * (HasLikeQuantity(statingClause) ? LikeQuantityFactor : 1);
+            return new(statingClause, score.Score * factor, score.Coverage, isCited);
         }
 
         bool HasLikeQuantity(int index) =>
-            text.Quantities[index].Any(stated => value.Quantity?.IsLike(stated.Quantity) == true);
+            text.Quantities[index].Any(stated => value.Quantity?.HasSameScale(stated.Quantity) == true);
     }
 
     private static ValueMatch Compare(
@@ -94,22 +94,22 @@ public static class PassageMatcher
 
         MatchResult Result()
         {
-            var agrees = choice is not null && value.Quantity!.Means(choice.Stated.Quantity);
+            var agrees = choice is not null && value.Quantity!.IsEquivalentTo(choice.Stated.Quantity);
             var isConfirmed = value.IsPinned && IsUnchanged(text, value, best.Clause);
             if (isConfirmed && (choice is null || agrees))
                 return MatchResult.Same;
-            if (choice is null || (!best.IsCited && best.Coverage < LeastCoverage))
+            if (choice is null || (!best.IsCited && best.Coverage < MinCoverage))
                 return unmatched;
             if (!agrees)
                 return MatchResult.Different;
-            var isDoubtful = choice.IsDoubtful || best.Coverage < LeastCoverage || others.Any(DisagreesClosely);
+            var isDoubtful = choice.IsDoubtful || best.Coverage < MinCoverage || others.Any(DisagreesClosely);
             return isDoubtful ? MatchResult.NotFound : MatchResult.Same;
         }
 
         bool DisagreesClosely(Candidate other) =>
-            other.Score >= CloseRunnerUp * best.Score
+            other.Score >= CloseRunnerUpRatio * best.Score
             && Choose(other) is { } rival
-            && !value.Quantity!.Means(rival.Stated.Quantity);
+            && !value.Quantity!.IsEquivalentTo(rival.Stated.Quantity);
 
         QuantityChoice? Choose(Candidate candidate) =>
             QuantityChoice.Find(text, candidate.Clause, value, valuesByClause[candidate.Clause]);

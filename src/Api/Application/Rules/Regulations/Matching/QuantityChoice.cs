@@ -7,14 +7,14 @@ namespace Procedures.Api.Application.Rules.Regulations.Matching;
 /// <param name="IsDoubtful">a different quantity is almost as near</param>
 internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoubtful)
 {
-    private const double CloseRunnerUp = 0.9;
-    private const double IfSharedTerm = 0.1;
+    private const double CloseRunnerUpRatio = 0.9;
+    private const double SharedTermFactor = 0.1;
 
     /// <summary>
     /// The score is multiplied by this if the value and the quantity have the same bound (such as "at most"), and
     /// divided by it if their bounds are opposite.
     /// </summary>
-    private const double IfSameBound = 2;
+    private const double SameBoundFactor = 2;
 
     // distances, in letters
     private const double HalfWeightAt = 40;
@@ -37,15 +37,15 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
         var candidates = CandidatesFor(value.Quantity, text.Quantities[clause]);
         if (candidates is [] or { Length: > MaxCandidates })
             return null;
-        var words = text.Clauses[clause].Text;
-        var positions = PositionsIn(words, candidates);
-        var places = Terms.SplitWithPositions(words).ToLookup(term => term.Text, term => positions[term.Start]);
-        var rivals = neighbours.Where(other => other != value && other.Quantity?.IsLike(value.Quantity!) == true);
+        var clauseText = text.Clauses[clause].Text;
+        var positions = PositionsIn(clauseText, candidates);
+        var termPositions = Terms.SplitWithPositions(clauseText).ToLookup(term => term.Text, term => positions[term.Start]);
+        var rivals = neighbours.Where(other => other != value && other.Quantity?.HasSameScale(value.Quantity!) == true);
         var sharedTerms = rivals.SelectMany(other => Terms.Split(other.Sentence)).ToHashSet();
-        string[] terms = [.. Terms.Split(value.Sentence).Distinct().Where(places.Contains)];
+        string[] terms = [.. Terms.Split(value.Sentence).Distinct().Where(termPositions.Contains)];
 
-        var ownPlaces = QuantityReader.Read(value.Sentence).Where(stated => stated.Quantity.Means(value.Quantity!));
-        var bound = Math.Sign(ownPlaces.Sum(stated => BoundOf(stated, value.Sentence)));
+        var statedInSentence = QuantityReader.Read(value.Sentence).Where(stated => stated.Quantity.IsEquivalentTo(value.Quantity!));
+        var bound = Math.Sign(statedInSentence.Sum(stated => BoundOf(stated, value.Sentence)));
 
         var ranked = candidates
             .Select(stated => (Stated: stated, Score: ScoreOf(stated)))
@@ -53,31 +53,31 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
             .ToArray();
         var (best, bestScore) = ranked[0];
         var isDoubtful = ranked.Any(other =>
-            other.Score >= CloseRunnerUp * bestScore && !other.Stated.Quantity.Means(best.Quantity)
+            other.Score >= CloseRunnerUpRatio * bestScore && !other.Stated.Quantity.IsEquivalentTo(best.Quantity)
         );
         return new(best, isDoubtful);
 
         double ScoreOf(StatedQuantity stated)
         {
             var (start, end) = (positions[stated.Start], positions[stated.End]);
-            return Math.Pow(IfSameBound, bound * BoundOf(stated, words))
+            return Math.Pow(SameBoundFactor, bound * BoundOf(stated, clauseText))
                 * terms.Sum(term =>
                 {
-                    var distance = places[term].Min(place => Math.Max(0, Math.Max(start - place, place - end)));
+                    var distance = termPositions[term].Min(place => Math.Max(0, Math.Max(start - place, place - end)));
                     return WeightOf(term) / (1 + distance / HalfWeightAt);
                 });
         }
 
         // A word that another value of this clause also has does not help to choose between their quantities.
-        double WeightOf(string term) => text.WeightOf(term) * (sharedTerms.Contains(term) ? IfSharedTerm : 1);
+        double WeightOf(string term) => text.WeightOf(term) * (sharedTerms.Contains(term) ? SharedTermFactor : 1);
     }
 
     /// <summary>1 for an upper bound, -1 for a lower one, and 0 if the words before it say neither.</summary>
     private static int BoundOf(StatedQuantity stated, string text)
     {
-        var words = BoundWords().Match(text, stated.Start);
-        return words.Groups["upper"].Success ? 1
-            : words.Success ? -1
+        var match = BoundWords().Match(text, stated.Start);
+        return match.Groups["upper"].Success ? 1
+            : match.Success ? -1
             : 0;
     }
 
@@ -95,7 +95,7 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
     {
         if (value is null)
             return [];
-        StatedQuantity[] alike = [.. stated.Where(candidate => value.IsLike(candidate.Quantity))];
+        StatedQuantity[] alike = [.. stated.Where(candidate => value.HasSameScale(candidate.Quantity))];
         return alike.Length > 0 || !value.IsTime ? alike : [.. stated.Where(candidate => candidate.Quantity.IsTime)];
     }
 

@@ -26,7 +26,7 @@ public static class RuleQuantities
             ExtensionRule rule => Read(rule.AtMost),
             ThresholdRule { Threshold: var share } => new(QuantityUnit.Share, share.Part, share.Whole, share.Strict),
             CapRule rule => new(QuantityUnit.Share, rule.Part, rule.Whole),
-            CountRule rule => Counted(rule.Count, $"{value.ShortVi}. {value.Vi}"),
+            CountRule rule => ReadCount(rule.Count, $"{value.ShortVi}. {value.Vi}"),
             _ => null,
         };
 
@@ -34,7 +34,7 @@ public static class RuleQuantities
     /// <returns>false if the rule cannot hold such a quantity</returns>
     public static bool TrySet(JsonObject form, RuleValue value, Quantity stated)
     {
-        if (Read(value) is not { } current || !(current.IsLike(stated) || (current.IsTime && stated.IsTime)))
+        if (Read(value) is not { } current || !(current.HasSameScale(stated) || (current.IsTime && stated.IsTime)))
             return false;
         var wanted = stated.ConvertToUnitOf(current);
         if (value.Content is CountRule rule)
@@ -67,8 +67,8 @@ public static class RuleQuantities
         var isPlain = places is [var only] && only.Quantity.Figure == current.Figure && value.ShortVi is null;
         if (isPlain || places is [])
             return;
-        form["sentence"] = Rewritten(value.Vi);
-        form["short"] = value.ShortVi is null ? null : Rewritten(value.ShortVi);
+        form["sentence"] = Rewrite(value.Vi);
+        form["short"] = value.ShortVi is null ? null : Rewrite(value.ShortVi);
         form["sentenceEn"] = places.Aggregate(value.En, (english, place) =>
             Regex.Replace(
                 english,
@@ -78,9 +78,9 @@ public static class RuleQuantities
         );
 
         StatedQuantity[] PlacesIn(string sentence) =>
-            [.. QuantityReader.Read(sentence).Where(place => place.Quantity.Means(current))];
+            [.. QuantityReader.Read(sentence).Where(place => place.Quantity.IsEquivalentTo(current))];
 
-        string Rewritten(string sentence)
+        string Rewrite(string sentence)
         {
             foreach (var place in PlacesIn(sentence).Reverse())
             {
@@ -95,9 +95,9 @@ public static class RuleQuantities
         new(Array.Find(TimeUnits, unit => unit.Rule == duration.Unit).Text, Math.Abs(duration.Amount));
 
     /// <summary>A count has no unit, so the unit is read from the rule's text.</summary>
-    private static Quantity? Counted(int count, string words) =>
+    private static Quantity? ReadCount(int count, string ruleText) =>
         QuantityReader
-            .Read(words)
+            .Read(ruleText)
             .Select(stated => stated.Quantity)
             .FirstOrDefault(quantity =>
                 (quantity.Amount == count && quantity.Whole is 1 or Quantity.Percent) || quantity.InMonths == count

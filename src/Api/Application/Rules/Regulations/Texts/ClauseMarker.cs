@@ -39,7 +39,7 @@ internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string
     }
 
     /// <summary>Whether a clause with this marker can contain the other one. Items are nested by their order.</summary>
-    public bool Holds(ClauseMarker other) =>
+    public bool CanContain(ClauseMarker other) =>
         Kind == MarkerKind.Number && other.Kind == MarkerKind.Number
             ? other.Name.StartsWith($"{Name}.", StringComparison.Ordinal)
             : !IsItem && Kind < other.Kind;

@@ -10,7 +10,7 @@ public sealed partial class ClauseSplitter
     private const string Preamble = "phần mở đầu";
 
     private readonly List<Draft> drafts = [new(Marker: null, Page: 1, Parent: null)];
-    private string lineBefore = "";
+    private string previousLine = "";
 
     private ClauseSplitter() { }
 
@@ -25,13 +25,13 @@ public sealed partial class ClauseSplitter
     public static ImmutableArray<Clause> Split(IEnumerable<TextPage> pages)
     {
         var splitter = new ClauseSplitter();
-        foreach (var page in PageMargins.Remove([.. pages.Select(Tidied)]))
+        foreach (var page in PageMargins.Remove([.. pages.Select(NormalizePage)]))
         foreach (var line in page.Lines)
             splitter.Add(line, page.Number);
         return splitter.ToClauses();
     }
 
-    private static TextPage Tidied(TextPage page)
+    private static TextPage NormalizePage(TextPage page)
     {
         var lines = page.Lines.Select(line =>
             line with
@@ -44,18 +44,18 @@ public sealed partial class ClauseSplitter
 
     private void Add(TextLine line, int page)
     {
-        var followsSentence = lineBefore is "" or [.., '.' or ':' or ';'];
-        var isSetOff = line.BeginsParagraph || followsSentence;
-        if (ClauseMarker.Parse(line.Text) is { } marker && BeginsClause(marker, isSetOff))
+        var followsSentence = previousLine is "" or [.., '.' or ':' or ';'];
+        var isAfterBreak = line.BeginsParagraph || followsSentence;
+        if (ClauseMarker.Parse(line.Text) is { } marker && BeginsClause(marker, isAfterBreak))
         {
             drafts.Add(new(marker, page, ParentOf(marker)));
             drafts[^1].Text.Append(line.Text[marker.Written.Length..].TrimStart());
         }
-        else if (isSetOff && Note().IsMatch(line.Text) && Open().FirstOrDefault() is { Marker.IsItem: true })
+        else if (isAfterBreak && Note().IsMatch(line.Text) && OpenClauses().FirstOrDefault() is { Marker.IsItem: true })
         {
             // a note may be about the whole list, so it is cited as the clause that holds the list
-            var holder = Open().FirstOrDefault(open => !open.Marker.IsItem);
-            drafts.Add(new(Marker: null, page, holder?.Index));
+            var listParent = OpenClauses().FirstOrDefault(open => !open.Marker.IsItem);
+            drafts.Add(new(Marker: null, page, listParent?.Index));
             drafts[^1].Text.Append(line.Text);
         }
         else
@@ -69,27 +69,27 @@ public sealed partial class ClauseSplitter
                 text.Append(beginsParagraph ? '\n' : ' ');
             text.Append(line.Text);
         }
-        lineBefore = line.Text;
+        previousLine = line.Text;
     }
 
     /// <summary>A wrapped line may begin with a number too: "… nêu tại điểm" and then "4.2. Chi bộ …".</summary>
-    private bool BeginsClause(ClauseMarker marker, bool isSetOff)
+    private bool BeginsClause(ClauseMarker marker, bool isAfterBreak)
     {
-        if (isSetOff)
+        if (isAfterBreak)
             return true;
-        if (marker.Kind == MarkerKind.Bracketed || EndsBeforeReference().IsMatch(lineBefore))
+        if (marker.Kind == MarkerKind.Bracketed || EndsBeforeReference().IsMatch(previousLine))
             return false;
         // a heading has no full stop, and is followed by its first clause
         var isFirst = marker.Name is "1" or "a" or "I" || marker.Name.EndsWith(".1", StringComparison.Ordinal);
-        var followsCapitals = !lineBefore.Any(char.IsLower);
+        var followsCapitals = !previousLine.Any(char.IsLower);
         return isFirst || followsCapitals || marker.Depth > 1 || marker.Kind == MarkerKind.Letter;
     }
 
     private int? ParentOf(ClauseMarker marker)
     {
-        var items = Open().TakeWhile(open => open.Marker.IsItem).ToArray();
+        var items = OpenClauses().TakeWhile(open => open.Marker.IsItem).ToArray();
         if (!marker.IsItem || items.Length == 0)
-            return Open().FirstOrDefault(open => open.Marker.Holds(marker))?.Index;
+            return OpenClauses().FirstOrDefault(open => open.Marker.CanContain(marker))?.Index;
         // an item continues the list of its kind, or else begins a list below the last item
         return Array.Find(items, item => item.Marker.Kind == marker.Kind) is { } sibling
             ? drafts[sibling.Index].Parent
@@ -97,9 +97,9 @@ public sealed partial class ClauseSplitter
     }
 
     /// <summary>The last numbered clause and those above it, from the bottom up.</summary>
-    private IEnumerable<OpenClause> Open() => MarkedUpFrom(drafts.FindLastIndex(draft => draft.Marker is not null));
+    private IEnumerable<OpenClause> OpenClauses() => NumberedClausesUpFrom(drafts.FindLastIndex(draft => draft.Marker is not null));
 
-    private IEnumerable<OpenClause> MarkedUpFrom(int index)
+    private IEnumerable<OpenClause> NumberedClausesUpFrom(int index)
     {
         for (int? next = index; next is >= 0 and { } current; next = drafts[current].Parent)
             if (drafts[current].Marker is { } marker)
@@ -108,16 +108,16 @@ public sealed partial class ClauseSplitter
 
     private ImmutableArray<Clause> ToClauses()
     {
-        var used = new HashSet<string>();
+        var usedLabels = new HashSet<string>();
         var clauses = ImmutableArray.CreateBuilder<Clause>();
         foreach (var (index, draft) in drafts.Index())
         {
-            ClauseMarker[] markers = [.. MarkedUpFrom(index).Select(above => above.Marker)];
+            ClauseMarker[] markers = [.. NumberedClausesUpFrom(index).Select(above => above.Marker)];
             var (label, path) = NameOf(markers);
-            if (draft is { Marker: null, Parent: { } holder })
-                label = clauses[holder].Label;
+            if (draft is { Marker: null, Parent: { } parent })
+                label = clauses[parent].Label;
             // the numbers may begin again in each section or annex
-            else if (!used.Add(label) && markers.Skip(1).FirstOrDefault(IsHeading) is { } heading)
+            else if (!usedLabels.Add(label) && markers.Skip(1).FirstOrDefault(IsHeading) is { } heading)
                 label = $"{label} {LabelOf(heading)}";
             clauses.Add(new(label, path, draft.Marker?.Written ?? "", draft.Text.ToString(), draft.Page, draft.Parent));
         }
@@ -131,8 +131,8 @@ public sealed partial class ClauseSplitter
             return (Preamble, "");
         if (IsHeading(markers[0]))
             return (LabelOf(markers[0]), "");
-        var article = Of(MarkerKind.Article);
-        var number = Of(MarkerKind.Number);
+        var article = MarkerNameOf(MarkerKind.Article);
+        var number = MarkerNameOf(MarkerKind.Number);
         string[] items = [.. markers.Where(marker => marker.IsItem).Select(marker => marker.Cited).Reverse()];
         var path = string.Join('.', new[] { article, number }.OfType<string>().Concat(items));
         if (article is null)
@@ -142,7 +142,7 @@ public sealed partial class ClauseSplitter
             label = $"{(number.Contains('.') ? "điểm" : "khoản")} {number} {label}";
         return (items is [] ? label : $"điểm {string.Concat(items)} {label}", path);
 
-        string? Of(MarkerKind kind) => Array.Find(markers, marker => marker.Kind == kind)?.Name;
+        string? MarkerNameOf(MarkerKind kind) => Array.Find(markers, marker => marker.Kind == kind)?.Name;
     }
 
     private static bool IsHeading(ClauseMarker marker) => marker.Kind < MarkerKind.Article;

@@ -13,19 +13,19 @@ internal static partial class PageMargins
     public static IEnumerable<TextPage> Remove(IReadOnlyList<TextPage> pages)
     {
         // odd and even pages may have different headers
-        var leastPages = Math.Max(2, pages.Count / 3);
+        var minPages = Math.Max(2, pages.Count / 3);
         var repeated = pages
             .SelectMany(page => page.Lines.Where((_, index) => IsInMargin(page, index)).Select(ShapeOf).Distinct())
             .CountBy(shape => shape)
-            .Where(shape => shape.Value >= leastPages)
+            .Where(shape => shape.Value >= minPages)
             .Select(shape => shape.Key)
             .ToHashSet();
         return pages.Select(page => page with { Lines = Body(page) });
 
         TextLine[] Body(TextPage page)
         {
-            var header = page.Lines.Take(LinesInMargin).TakeWhile(IsFurniture).Count();
-            var footer = page.Lines.Skip(header).TakeLast(LinesInMargin).Reverse().TakeWhile(IsFurniture).Count();
+            var header = page.Lines.Take(LinesInMargin).TakeWhile(IsHeaderOrFooter).Count();
+            var footer = page.Lines.Skip(header).TakeLast(LinesInMargin).Reverse().TakeWhile(IsHeaderOrFooter).Count();
             TextLine[] body = [.. page.Lines.Skip(header).SkipLast(footer)];
             // the space below a header does not begin a paragraph
             if (header > 0 && body.Length > 0)
@@ -33,7 +33,7 @@ internal static partial class PageMargins
             return body;
         }
 
-        bool IsFurniture(TextLine line) =>
+        bool IsHeaderOrFooter(TextLine line) =>
             PageNumber().IsMatch(line.Text) || (repeated.Contains(ShapeOf(line)) && !MayBeClause().IsMatch(line.Text));
     }
 

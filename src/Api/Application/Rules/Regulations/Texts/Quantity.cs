@@ -55,13 +55,13 @@ public sealed record Quantity(QuantityUnit Unit, int Amount, int Whole = 1, bool
     /// <summary>
     /// Whether both quantities are on the same scale. Days and working days share a scale, and so do months and years.
     /// </summary>
-    public bool IsLike(Quantity other) => ScaleOf(Unit) == ScaleOf(other.Unit);
+    public bool HasSameScale(Quantity other) => ScaleOf(Unit) == ScaleOf(other.Unit);
 
     /// <summary>
     /// Whether both quantities are equal in meaning. Five years are 60 months, and 20% is a fifth. But 30 days are not
     /// 30 working days.
     /// </summary>
-    public bool Means(Quantity other)
+    public bool IsEquivalentTo(Quantity other)
     {
         if (InMonths is { } months)
             return months == other.InMonths;

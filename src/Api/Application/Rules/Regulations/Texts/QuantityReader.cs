@@ -45,7 +45,7 @@ public static partial class QuantityReader
             return Share(NumberOf(part), NumberOf(Group("whole")!));
         if (Group("ordinal") is { } ordinal)
             return new(QuantityUnit.Times, NumberOf(ordinal));
-        return Group("amount") is { } amount ? Counted(amount, Group("unit")!) : null;
+        return Group("amount") is { } amount ? ParseAmount(amount, Group("unit")!) : null;
 
         string? Group(string name) =>
             match.Groups[name] is { Success: true } group ? group.Value.ToLowerInvariant() : null;
@@ -54,7 +54,7 @@ public static partial class QuantityReader
             numerator <= denominator ? new(QuantityUnit.Share, numerator, denominator, IsStrict(match, text)) : null;
     }
 
-    private static Quantity? Counted(string amount, string unit)
+    private static Quantity? ParseAmount(string amount, string unit)
     {
         var number = NumberOf(amount);
         return unit switch

@@ -12,7 +12,7 @@ public sealed class RegulationText
 
     private readonly List<(int Clause, int Length)> paragraphs = [];
     private readonly Dictionary<string, List<(int Paragraph, double Count)>> postings = [];
-    private readonly double usualLength;
+    private readonly double averageLength;
 
     public RegulationText(ImmutableArray<Clause> clauses)
     {
@@ -27,7 +27,7 @@ public sealed class RegulationText
             foreach (var (position, terms) in texts.Index())
                 Add(index, terms, position == 0 ? above : [.. above, .. headings[index]]);
         }
-        usualLength = Math.Max(1, paragraphs.Average(paragraph => paragraph.Length));
+        averageLength = Math.Max(1, paragraphs.Average(paragraph => paragraph.Length));
     }
 
     public ImmutableArray<Clause> Clauses { get; }
@@ -43,7 +43,7 @@ public sealed class RegulationText
     }
 
     /// <summary>The indexes of the clauses that a citation names.</summary>
-    public int[] Cited(string? citation)
+    public int[] FindCited(string? citation)
     {
         int[] labelled = [.. Where(clause => clause.Label.Equals(citation, StringComparison.OrdinalIgnoreCase))];
         var paths = CitedPaths.Parse(citation);
@@ -65,15 +65,15 @@ public sealed class RegulationText
     {
         var scores = new double[paragraphs.Count];
         var covered = new double[paragraphs.Count];
-        var syllables = query.Where(term => !Terms.IsPair(term)).Sum(WeightOf);
+        var totalSyllableWeight = query.Where(term => !Terms.IsPair(term)).Sum(WeightOf);
         foreach (var term in query)
         {
             var weight = WeightOf(term);
             foreach (var (paragraph, count) in postings.GetValueOrDefault(term) ?? [])
             {
-                var length = 1 - LengthEffect + LengthEffect * paragraphs[paragraph].Length / usualLength;
+                var length = 1 - LengthEffect + LengthEffect * paragraphs[paragraph].Length / averageLength;
                 scores[paragraph] += weight * count * (Saturation + 1) / (count + Saturation * length);
-                covered[paragraph] += Terms.IsPair(term) ? 0 : weight / syllables;
+                covered[paragraph] += Terms.IsPair(term) ? 0 : weight / totalSyllableWeight;
             }
         }
         var best = new Dictionary<int, ClauseScore>();

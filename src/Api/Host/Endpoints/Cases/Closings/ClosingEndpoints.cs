@@ -66,7 +66,7 @@ internal static class ClosingEndpoints
         string? cursor,
         Caller caller,
         ClosingQueries closings
-    ) => caller.OkOrNotFound(await closings.OneAsync(caller.Viewer, id, cursor, caller.Language));
+    ) => caller.OkOrNotFound(await closings.FindAsync(caller.Viewer, id, cursor, caller.Language));
 
     /// <param name="case">only this case and its sub-cases</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> PreviewUndo(

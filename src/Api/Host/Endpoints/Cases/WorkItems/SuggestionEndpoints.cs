@@ -23,7 +23,7 @@ internal static class SuggestionEndpoints
         suggestions
             .MapGet("", async (string? cursor, Caller caller, SuggestedWork suggested) =>
                 TypedResults.Ok(
-                    await suggested.WaitingAsync(caller.Viewer, cursor, caller.Language, cancel: caller.Aborted)
+                    await suggested.ListAsync(caller.Viewer, cursor, caller.Language, cancel: caller.Aborted)
                 )
             )
             .Describe("ListSuggestions", "List the cases suggested to you");

@@ -113,15 +113,15 @@ internal static class CampaignEndpoints
             return Problems.Create(
                 refusal,
                 caller.Http,
-                result.ExistingCase is { } other
-                && await queries.CaseAsync(caller.Viewer, other, caller.Language) is { } open
+                result.ExistingCase is { } existingId
+                && await queries.CaseAsync(caller.Viewer, existingId, caller.Language) is { } existingCase
                     ? new Dictionary<string, object?>
                     {
                         ["case"] = new
                         {
-                            open.Id,
-                            open.Number,
-                            open.Title,
+                            existingCase.Id,
+                            existingCase.Number,
+                            existingCase.Title,
                         },
                     }
                     : null

@@ -37,7 +37,7 @@ internal static class RatingEndpoints
             await figures.CountAsync(
                 caller.Viewer,
                 QueryOf(caller, year, @object, unit, only),
-                RatingFigures.RowsBy(by),
+                RatingFigures.ParseRowGrouping(by),
                 caller.Language,
                 caller.Aborted
             )
@@ -77,7 +77,7 @@ internal static class RatingEndpoints
         RatingLists lists
     ) =>
         caller.OkOrNotFound(
-            await lists.DueAsync(
+            await lists.ListDueAwardsAsync(
                 caller.Viewer,
                 QueryOf(caller, year, null, unit, null),
                 cursor,

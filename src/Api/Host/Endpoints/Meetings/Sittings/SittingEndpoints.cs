@@ -16,19 +16,19 @@ internal static class SittingEndpoints
             .MapGroup("/api/cases/{id:guid}/agenda")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Meetings");
-        agenda.MapGet("", Agenda).Describe("GetAgenda", "List a sitting's agenda items and results");
-        agenda.MapGet("waiting", Waiting).Describe("ListWaitingVotes", "List the votes you can add to the agenda");
+        agenda.MapGet("", GetAgenda).Describe("GetAgenda", "List a sitting's agenda items and results");
+        agenda.MapGet("waiting", ListWaitingVotes).Describe("ListWaitingVotes", "List the votes you can add to the agenda");
         agenda.MapPost("", Add).Describe("AddToAgenda", "Add votes to an agenda that has already been sent");
 
         var pack = routes
             .MapGroup("/cases/{id:guid}/agenda/pack")
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        pack.MapGet("word", PackAsFile);
-        pack.MapGet("pdf", PackAsFile).WithMetadata(PaperFormat.Pdf);
+        pack.MapGet("word", DownloadPack);
+        pack.MapGet("pdf", DownloadPack).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<Results<FileStreamHttpResult, NotFound>> PackAsFile(
+    private static async Task<Results<FileStreamHttpResult, NotFound>> DownloadPack(
         Guid id,
         Caller caller,
         SittingPacks packs
@@ -43,13 +43,13 @@ internal static class SittingEndpoints
         );
     }
 
-    private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Agenda(
+    private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> GetAgenda(
         Guid id,
         Caller caller,
         SittingQueries sittings
     ) => caller.OkOrNotFound(await sittings.AgendaAsync(caller.Viewer, new(id), caller.Language));
 
-    private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> Waiting(
+    private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> ListWaitingVotes(
         Guid id,
         Caller caller,
         SittingQueries sittings
@@ -64,5 +64,5 @@ internal static class SittingEndpoints
     ) =>
         await commands.AddAsync(caller.Viewer, new(id), request) is { } refusal
             ? caller.Refuse(refusal)
-            : await Agenda(id, caller, sittings);
+            : await GetAgenda(id, caller, sittings);
 }

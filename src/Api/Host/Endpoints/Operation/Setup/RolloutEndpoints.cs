@@ -18,7 +18,7 @@ internal static class RolloutEndpoints
     public static void MapRollout(this IEndpointRouteBuilder routes)
     {
         var rollout = routes.MapGroup("/api/rollout").RequireAuthorization(Policies.Administrator).WithTags("Setup");
-        rollout.MapGet("", Board).Describe("GetRollout", "List the procedure groups each unit uses");
+        rollout.MapGet("", GetRollout).Describe("GetRollout", "List the procedure groups each unit uses");
         rollout.MapPost("preview", Preview).Describe("PreviewRollout", "Preview a rollout change");
         rollout
             .MapPost("", Change)
@@ -38,8 +38,8 @@ internal static class RolloutEndpoints
         Assumptions assumptions
     ) => caller.NoContentOrRefuse(await assumptions.AcceptAsync(ActingUser.From(caller.Viewer), request.Accept ?? []));
 
-    private static Ok<RolloutView> Board(Caller caller, RolloutQueries queries) =>
-        TypedResults.Ok(queries.Board(apart: [], caller.Language));
+    private static Ok<RolloutView> GetRollout(Caller caller, RolloutQueries queries) =>
+        TypedResults.Ok(queries.GetTable(separateUnits: [], caller.Language));
 
     private static async Task<Results<Ok<RolloutPreviewView>, ProblemHttpResult>> Preview(
         RolloutChange change,
@@ -55,5 +55,5 @@ internal static class RolloutEndpoints
     ) =>
         await commands.ChangeAsync(ActingUser.From(caller.Viewer), change) is { } refusal
             ? caller.Refuse(refusal)
-            : Board(caller, queries);
+            : GetRollout(caller, queries);
 }

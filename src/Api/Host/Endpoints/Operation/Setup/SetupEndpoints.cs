@@ -46,10 +46,10 @@ internal static class SetupEndpoints
             .Describe("ListSwitches", "List procedures that are turned on by an order");
         setup.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Turn procedures on");
         setup
-            .MapGet("paper-books/{organisation:int}", Books)
+            .MapGet("paper-books/{organisation:int}", GetLastPaperNumbers)
             .Describe("GetLastPaperNumbers", "Get the last numbers in an issuer's paper registers");
         setup
-            .MapPost("paper-books/{organisation:int}", SetBooks)
+            .MapPost("paper-books/{organisation:int}", SetLastPaperNumbers)
             .Describe("SetLastPaperNumbers", "Set the numbers an issuer has already used");
     }
 
@@ -59,13 +59,13 @@ internal static class SetupEndpoints
         TestEmail email
     ) => caller.OkOrRefuse(await email.SendAsync(caller.Viewer, request.Address, caller.Language));
 
-    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> GetLastPaperNumbers(
         int organisation,
         Caller caller,
         PaperBookCommands commands
     ) => caller.OkOrNotFound(await commands.ListAsync(new(organisation), caller.Language));
 
-    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetLastPaperNumbers(
         int organisation,
         PaperBooksRequest request,
         Caller caller,

@@ -17,7 +17,7 @@ internal static class SignedFileEndpoints
             .MapGroup("/api/cases/{id}/papers/{paper}")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Signing papers");
-        api.MapGet("status", Status).Describe("GetPaperStatus", "Get a paper's validity and signers");
+        api.MapGet("status", GetStatus).Describe("GetPaperStatus", "Get a paper's validity and signers");
         api.MapPost("signed", Upload)
             .Describe("UploadSignedPaper", "Verify and store a signed PDF")
             .WithMetadata(new RequestSizeLimitAttribute(SignedFiles.MaxBytes))
@@ -30,7 +30,7 @@ internal static class SignedFileEndpoints
             .ExcludeFromDescription();
     }
 
-    private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Status(
+    private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> GetStatus(
         string id,
         string paper,
         Caller caller,
@@ -53,7 +53,7 @@ internal static class SignedFileEndpoints
         var refusal = CaseEndpoints.ParseId(id) is { } @case
             ? await files.UploadAsync(caller.Viewer, @case, paper, caller.Http.Request.Body)
             : Refusals.NotFound;
-        return refusal is null ? await Status(id, paper, caller, queries) : caller.Refuse(refusal);
+        return refusal is null ? await GetStatus(id, paper, caller, queries) : caller.Refuse(refusal);
     }
 
     /// <summary>Only the paper's signer may accept a file.</summary>
@@ -70,7 +70,7 @@ internal static class SignedFileEndpoints
         var refusal = CaseEndpoints.ParseId(id) is { } @case
             ? await files.AcceptAsync(caller.Viewer, @case, paper, file, request.Reason)
             : Refusals.NotFound;
-        return refusal is null ? await Status(id, paper, caller, queries) : caller.Refuse(refusal);
+        return refusal is null ? await GetStatus(id, paper, caller, queries) : caller.Refuse(refusal);
     }
 
     private static async Task<IResult> Download(
@@ -80,7 +80,7 @@ internal static class SignedFileEndpoints
         Caller caller,
         SignedFiles files
     ) =>
-        CaseEndpoints.ParseId(id) is { } @case && await files.SignedAsync(caller.Viewer, @case, paper, file) is { } pdf
+        CaseEndpoints.ParseId(id) is { } @case && await files.FindSignedAsync(caller.Viewer, @case, paper, file) is { } pdf
             ? PaperFiles.Download(caller.Http, pdf)
             : PaperFileEndpoints.NotFound(caller.Http);
 }

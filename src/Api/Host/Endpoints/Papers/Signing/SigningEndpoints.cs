@@ -28,8 +28,8 @@ internal static class SigningEndpoints
         api.MapGet("organisations/{id:int}/signing", ReadSwitch)
             .Describe("GetSigningSwitch", "Check whether signing is on for an organisation");
         api.MapPost("organisations/{id:int}/signing", Switch).Describe("SwitchSigning", "Turn signing on or off");
-        api.MapGet("signing", Waiting).Describe("ListPapersToApprove", "List drafts awaiting your approval");
-        api.MapGet("signing/drafts/{id}", Read)
+        api.MapGet("signing", ListWaiting).Describe("ListPapersToApprove", "List drafts awaiting your approval");
+        api.MapGet("signing/drafts/{id}", ReadDraft)
             .Describe("GetPaperToApprove", "Get the text of a draft awaiting approval");
         api.MapPost("signing/submit", Submit).Describe("SubmitPapers", "Submit drafts to their signers");
         api.MapPost("signing/approve", Approve).Describe("ApprovePapers", "Approve drafts");
@@ -58,10 +58,10 @@ internal static class SigningEndpoints
                 : Refusals.BadRequest
         );
 
-    private static async Task<Ok<PapersToApproveView>> Waiting(Caller caller, ApprovalQueries queries) =>
+    private static async Task<Ok<PapersToApproveView>> ListWaiting(Caller caller, ApprovalQueries queries) =>
         TypedResults.Ok(await queries.WaitingAsync(caller.Viewer, caller.Language));
 
-    private static async Task<Results<Ok<DraftToReadView>, ProblemHttpResult>> Read(
+    private static async Task<Results<Ok<DraftToReadView>, ProblemHttpResult>> ReadDraft(
         string id,
         Caller caller,
         ApprovalQueries queries

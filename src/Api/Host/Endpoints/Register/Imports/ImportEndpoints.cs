@@ -43,12 +43,12 @@ internal static class ImportEndpoints
             .WithMetadata(new NoServerLimit())
             .Accepts<Stream>("application/octet-stream");
         imports.MapGet("{number:int}", Get).Describe("GetImport", "Get an import and its preview");
-        imports.MapGet("{number:int}/rows", Rows).Describe("ListImportRows", "List an import's rows");
+        imports.MapGet("{number:int}/rows", ListRows).Describe("ListImportRows", "List an import's rows");
         imports
-            .MapGet("{number:int}/errors", Errors)
+            .MapGet("{number:int}/errors", DownloadErrors)
             .Describe("DownloadImportErrors", "Export the rejected rows to Excel");
         routes
-            .MapGet("/imports/{number:int}/errors", Errors)
+            .MapGet("/imports/{number:int}/errors", DownloadErrors)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
         imports
@@ -125,7 +125,7 @@ internal static class ImportEndpoints
         RespondAsync(number, null, caller, queries);
 
     /// <param name="state">only the rows in this state</param>
-    private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
+    private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> ListRows(
         int number,
         string? state,
         string? cursor,
@@ -134,7 +134,7 @@ internal static class ImportEndpoints
     ) => caller.OkOrNotFound(await queries.RowsAsync(caller.Viewer, number, state, cursor, caller.Language));
 
     /// <summary>A workbook to correct and upload again. It is available until the import is confirmed.</summary>
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> DownloadErrors(
         int number,
         Caller caller,
         ImportCommands commands

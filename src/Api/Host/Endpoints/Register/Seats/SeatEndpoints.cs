@@ -29,7 +29,7 @@ internal static class SeatEndpoints
         seats.MapGet("", List).Describe("ListSeats", "List current and former members of an organisation's bodies");
         seats.MapPost("", Save).Describe("SaveSeats", "Assign, correct or remove seats").Idempotent();
         seats
-            .MapGet("suggestions", Suggestions)
+            .MapGet("suggestions", ListSuggestions)
             .Describe("ListSuggestedSeats", "List the seats found in imported lists");
     }
 
@@ -42,7 +42,7 @@ internal static class SeatEndpoints
             ? TypedResults.Ok(new Page<SeatView>([.. found.Seats], null))
             : caller.Refuse(Refusal.NotAllowed);
 
-    private static async Task<Ok<Page<SeatView>>> Suggestions(
+    private static async Task<Ok<Page<SeatView>>> ListSuggestions(
         int? organisation,
         Caller caller,
         SeatSuggestions suggestions

@@ -14,12 +14,12 @@ internal static class OutboxEndpoints
         var outbox = routes.MapGroup("/api").RequireAuthorization(Policies.Administrator).WithTags("Email");
         outbox.MapGet("/outbox", List).Describe("ListOutbox", "List emails without their content");
         outbox
-            .MapGet("/outbox/server", Server)
+            .MapGet("/outbox/server", GetServerStatus)
             .Describe("GetMailServer", "Check whether the mail server is accepting email");
         outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Resend failed emails");
     }
 
-    private static async Task<Ok<MailServerView>> Server(Caller caller, OutboxQueries outbox) =>
+    private static async Task<Ok<MailServerView>> GetServerStatus(Caller caller, OutboxQueries outbox) =>
         TypedResults.Ok(await outbox.ServerAsync(caller.Viewer));
 
     /// <summary>Send either <c>ids</c> or <c>all</c>.</summary>

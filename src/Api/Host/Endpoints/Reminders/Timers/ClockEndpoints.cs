@@ -45,7 +45,7 @@ internal static partial class ClockEndpoints
         var field = request.To is null ? "advance" : "to";
         ProblemHttpResult Refuse(string code, string vi, string en) =>
             caller.Refuse(Refusal.ForField(field, code, new(vi, en)));
-        if (Target(request.Advance, request.To, now) is not { } to)
+        if (ParseTarget(request.Advance, request.To, now) is not { } to)
             return Refuse(
                 "invalid",
                 "Đề nghị ghi khoảng thời gian như P3D, P1M hoặc ngày như 2027-01-05.",
@@ -73,7 +73,7 @@ internal static partial class ClockEndpoints
     }
 
     /// <summary>Parses the target time: a duration ("P31D", or "P1Y2M3DT4H5M" with calendar months), a day (its morning) or a time.</summary>
-    internal static Instant? Target(string? advance, string? to, Instant now)
+    internal static Instant? ParseTarget(string? advance, string? to, Instant now)
     {
         if (to is not null)
             return advance is null ? ParseTime(to, now) : null;

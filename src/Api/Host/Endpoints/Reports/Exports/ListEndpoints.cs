@@ -107,7 +107,7 @@ internal static class ListEndpoints
         // show no error if the user has not been asked for the purpose yet
         var errorCode = file.Refusal == ListExporter.PurposeMissing && purpose is null ? null : file.Refusal.Code;
         return TypedResults.LocalRedirect(
-            Addresses.With(
+            Addresses.WithQuery(
                 $"/lists/{Uri.EscapeDataString(list)}/excel",
                 [
                     .. caller

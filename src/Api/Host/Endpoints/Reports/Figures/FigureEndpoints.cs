@@ -32,11 +32,11 @@ internal static class FigureEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Figures")
             .RefusesUnknownParameters();
-        figures.MapGet("", Board).Describe("GetFigures", "Get an organisation's figures");
+        figures.MapGet("", GetBoard).Describe("GetFigures", "Get an organisation's figures");
         figures.MapGet("list/{figure}", List).Describe("ListBehindFigure", "List the items behind a figure");
         figures.MapPost("entries", Write).Describe("EnterFigure", "Enter a target or a number");
         routes
-            .MapGet("/api/home", Home)
+            .MapGet("/api/home", GetHome)
             .Describe("GetHome", "Get a leader's dashboard")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Figures");
@@ -44,7 +44,7 @@ internal static class FigureEndpoints
 
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     /// <param name="by">splits the members by <c>unit</c>, <c>kind</c> or <c>area</c></param>
-    private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> Board(
+    private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> GetBoard(
         int? unit,
         string? period,
         string? by,
@@ -80,7 +80,7 @@ internal static class FigureEndpoints
             )
         );
 
-    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Caller caller, HomeQueries home) =>
+    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> GetHome(Caller caller, HomeQueries home) =>
         caller.OkOrNotFound(await home.FindAsync(caller.Viewer, caller.Language, caller.Aborted));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(

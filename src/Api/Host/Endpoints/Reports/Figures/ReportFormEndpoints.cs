@@ -24,27 +24,27 @@ internal static class ReportFormEndpoints
             .WithTags("Figures")
             .RefusesUnknownParameters();
         forms.MapGet("", Get).Describe("GetReportForms", "Get the report forms for a period");
-        forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "Export the report forms to Excel");
+        forms.MapPost("excel", ExportForApi).Describe("ExportReportForms", "Export the report forms to Excel");
         forms
-            .MapGet("word", Report)
+            .MapGet("word", DownloadReport)
             .Describe("DownloadHalfYearReport", "Download the report to the level above as a Word file");
         forms
-            .MapGet("pdf", Report)
+            .MapGet("pdf", DownloadReport)
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadHalfYearReportAsPdf", "Download the report to the level above as a PDF");
         forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures for a period").Idempotent();
         forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Unlock figures").Idempotent();
         // each download is logged, so it needs a POST: a link that a browser prefetches must download nothing
         routes
-            .MapPost("/figures/forms/file", ExcelOfPage)
+            .MapPost("/figures/forms/file", ExportForPage)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
         var report = routes
             .MapGroup("/figures/report")
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        report.MapGet("file", Report);
-        report.MapGet("pdf", Report).WithMetadata(PaperFormat.Pdf);
+        report.MapGet("file", DownloadReport);
+        report.MapGet("pdf", DownloadReport).WithMetadata(PaperFormat.Pdf);
     }
 
     /// <param name="Unit">an organisation; the default is your own</param>
@@ -71,22 +71,22 @@ internal static class ReportFormEndpoints
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusals.NotFound);
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportForApi(
         FormFileRequest request,
         Caller caller,
         FormQueries forms,
         FormFiles files
-    ) => ExcelAsync(request.Unit, request.Period, caller, forms, files);
+    ) => ExportAsync(request.Unit, request.Period, caller, forms, files);
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfPage(
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportForPage(
         [FromForm] int? unit,
         [FromForm] string? period,
         Caller caller,
         FormQueries forms,
         FormFiles files
-    ) => ExcelAsync(unit, period, caller, forms, files);
+    ) => ExportAsync(unit, period, caller, forms, files);
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportAsync(
         int? unit,
         string? period,
         Caller caller,
@@ -103,7 +103,7 @@ internal static class ReportFormEndpoints
         return file.IsRefused ? caller.Refuse(file.Refusal) : file.Value;
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Report(
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> DownloadReport(
         int? unit,
         string? period,
         Caller caller,
@@ -176,6 +176,6 @@ internal static class ReportFormEndpoints
             return null;
         if (unit is { } id)
             return (new(id), reportPeriod);
-        return forms.UnitOf(caller.Viewer, reportPeriod) is { } own ? (own, reportPeriod) : null;
+        return forms.UnitOf(caller.Viewer, reportPeriod) is { } viewerUnit ? (viewerUnit, reportPeriod) : null;
     }
 }

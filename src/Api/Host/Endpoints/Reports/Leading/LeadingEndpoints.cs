@@ -16,7 +16,7 @@ internal static class LeadingEndpoints
     public static void MapLeading(this IEndpointRouteBuilder routes)
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        api.MapGet("units/{id:int}", Unit)
+        api.MapGet("units/{id:int}", GetUnitOverview)
             .Describe("GetUnitOverview", "Compare a unit's figures with its parent's over twelve months");
         api.MapGet("units/{id:int}/urge", PreviewFollowUp)
             .Describe("PreviewFigureUrging", "List a unit's figures to follow up, and who to contact");
@@ -24,13 +24,13 @@ internal static class LeadingEndpoints
         api.MapGet("late", ListOverdue)
             .Describe("ListLateWork", "List overdue work items with assignees and their replies")
             .WithTags("Overdue work");
-        api.MapGet("brief", Brief).Describe("GetBrief", "Get a leader's current weekly brief");
+        api.MapGet("brief", GetBrief).Describe("GetBrief", "Get a leader's current weekly brief");
         var files = routes.MapGroup("/brief").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        files.MapGet("word", BriefAsFile);
-        files.MapGet("pdf", BriefAsFile).WithMetadata(PaperFormat.Pdf);
+        files.MapGet("word", DownloadBrief);
+        files.MapGet("pdf", DownloadBrief).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> Unit(
+    private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> GetUnitOverview(
         int id,
         Caller caller,
         UnitQueries units
@@ -71,12 +71,12 @@ internal static class LeadingEndpoints
         return TypedResults.Ok(await overdue.ListAsync(caller.Viewer, filter, cursor, caller.Language));
     }
 
-    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Caller caller, Briefs briefs) =>
+    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> GetBrief(Caller caller, Briefs briefs) =>
         await briefs.FindAsync(caller.Viewer, caller.Language) is { } found
             ? TypedResults.Ok(found.Brief)
             : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Caller caller, Briefs briefs)
+    private static async Task<Results<FileStreamHttpResult, NotFound>> DownloadBrief(Caller caller, Briefs briefs)
     {
         if (await briefs.FindAsync(caller.Viewer, caller.Language) is not var (brief, situation))
             return TypedResults.NotFound();

@@ -59,7 +59,7 @@ internal static class OverdueTaskEndpoints
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Overdue work");
         api.MapGet("late/urge", PreviewFollowUp).Describe("PreviewUrging", "Preview a follow-up and its recipients");
         api.MapPost("late/urge", FollowUp).Describe("Urge", "Follow up on overdue work items, or on those of one case");
-        api.MapGet("urgings", ListOwn)
+        api.MapGet("urgings", ListReceived)
             .Describe("ListOwnUrgings", "List follow-ups you have received on work items that are still open");
         api.MapPost("urgings/{day}/answer", Answer)
             .Describe("AnswerUrging", "Reply to the follow-up sent on a given date");
@@ -96,7 +96,7 @@ internal static class OverdueTaskEndpoints
         return caller.OkOrRefuse(recipientCount.Map(count => new FollowUpsSentView(count)));
     }
 
-    private static async Task<Ok<Page<ReceivedFollowUp>>> ListOwn(Caller caller, FollowUpQueries followUps) =>
+    private static async Task<Ok<Page<ReceivedFollowUp>>> ListReceived(Caller caller, FollowUpQueries followUps) =>
         TypedResults.Ok(
             new Page<ReceivedFollowUp>(await followUps.ReceivedAsync(caller.Viewer, caller.Language), null)
         );

@@ -12,15 +12,15 @@ internal static class PostedItems
 {
     private static readonly string[] Counts = [VoteSheetFields.For, VoteSheetFields.Against, VoteSheetFields.NoOpinion];
 
-    public static string TicksOf(string body) => $"agenda.{body}";
+    public static string CheckboxNameOf(string body) => $"agenda.{body}";
 
-    public static string OrderOf(string body, object item) => $"order.{body}.{item}";
+    public static string OrderInputNameOf(string body, object item) => $"order.{body}.{item}";
 
     public static string PathOf(SittingItemView item) => FieldPath.Row(SittingFields.Items, item.Position!.Value - 1);
 
-    public static string KeyAt(string path) => FieldPath.Name(FieldPath.Under(path, SittingFields.Item));
+    public static string KeyInputNameAt(string path) => FieldPath.Name(FieldPath.Under(path, SittingFields.Item));
 
-    public static string WayOf(SittingItemView item) => FieldPath.Under(PathOf(item), ItemTreatments.Field);
+    public static string TreatmentPathOf(SittingItemView item) => FieldPath.Under(PathOf(item), ItemTreatments.Field);
 
     /// <param name="fields">the values of the workflow's own fields</param>
     public static JsonElement AddTo(JsonElement fields, SittingFormView? sitting, IFormCollection form)
@@ -29,13 +29,13 @@ internal static class PostedItems
             return FormEdits.Put(
                 fields,
                 SittingFields.Items,
-                Ticked(Value.TextAt(fields, SittingFields.Body) ?? sitting.Body, form)
+                ReadTickedItems(Value.TextAt(fields, SittingFields.Body) ?? sitting.Body, form)
             );
         if (sitting?.Votes is { } votes)
             return FormEdits.Put(
                 fields,
                 SittingFields.Items,
-                new JsonArray([.. votes.Select(vote => VoteOf(vote, form))])
+                new JsonArray([.. votes.Select(vote => ReadVote(vote, form))])
             );
         if (sitting?.Items is not { } items)
             return fields;
@@ -45,15 +45,15 @@ internal static class PostedItems
             member[MeetingFields.State] ??= member[MeetingFields.Reason] is null
                 ? RollStates.Absent
                 : RollStates.Excused;
-        data[SittingFields.Items] = new JsonArray([.. items.Select(item => EntryOf(item, form))]);
+        data[SittingFields.Items] = new JsonArray([.. items.Select(item => ReadEntry(item, form))]);
         return JsonSerializer.SerializeToElement(data);
     }
 
     /// <summary>Returns an error for each item whose counts would be refused, at its path in the form.</summary>
-    public static FormErrors ErrorsOf(IEnumerable<SittingItemView> tried, SittingFormView sitting, Language language)
+    public static FormErrors ErrorsOf(IEnumerable<SittingItemView> dryRunItems, SittingFormView sitting, Language language)
     {
         var errors = FormErrors.None;
-        foreach (var item in tried.Where(item => item is { Fate: ItemResult.Open, Note: not null }))
+        foreach (var item in dryRunItems.Where(item => item is { Fate: ItemResult.Open, Note: not null }))
         {
             var vote = sitting.Votes?.FirstOrDefault(vote => vote.Item.Id == item.Id)?.Item;
             var name = vote?.Name ?? $"{new Text("Mục", "Item").In(language)} {item.Position}";
@@ -66,28 +66,28 @@ internal static class PostedItems
     /// If two items have the same number, the one further down the page comes first, so an item that is moved up gets
     /// the position that was typed.
     /// </summary>
-    private static JsonArray Ticked(string body, IFormCollection form) =>
+    private static JsonArray ReadTickedItems(string body, IFormCollection form) =>
         new([
-            .. form[TicksOf(body)]
+            .. form[CheckboxNameOf(body)]
                 .Index()
-                .OrderBy(tick => TypedNumber.ReadCount(form[OrderOf(body, tick.Item!)]) ?? int.MaxValue)
+                .OrderBy(tick => TypedNumber.ReadCount(form[OrderInputNameOf(body, tick.Item!)]) ?? int.MaxValue)
                 .ThenByDescending(tick => tick.Index)
                 .Select(tick => new JsonObject { [SittingFields.Item] = tick.Item }),
         ]);
 
     /// <summary>Reads a waiting vote by its key, because other votes may have come or gone since the page was shown.</summary>
-    private static JsonObject VoteOf(ItemFormView vote, IFormCollection form)
+    private static JsonObject ReadVote(ItemFormView vote, IFormCollection form)
     {
         var key = vote.Item.Id.ToString();
         var shownAt = Enumerable
             .Range(0, AgendaItem.MaxPerAgenda)
             .Select(row => FieldPath.Row(SittingFields.Items, row))
-            .FirstOrDefault(path => form[KeyAt(path)] == key);
+            .FirstOrDefault(path => form[KeyInputNameAt(path)] == key);
         var entry = shownAt is null
             ? []
             : JsonNode.Parse(PostedForm.ReadAt(vote.Fields, form, shownAt).GetRawText())!.AsObject();
         entry[SittingFields.Item] = key;
-        entry[ItemTreatments.Field] = Counts.Any(entry.ContainsKey) ? ItemTreatments.Own : ItemTreatments.NotCalled;
+        entry[ItemTreatments.Field] = Counts.Any(entry.ContainsKey) ? ItemTreatments.Separate : ItemTreatments.NotCalled;
         return entry;
     }
 
@@ -95,11 +95,11 @@ internal static class PostedItems
     /// An item that the page did not show was added meanwhile. It then needs a separate count, so that it is not
     /// overlooked.
     /// </summary>
-    private static JsonNode EntryOf(ItemFormView item, IFormCollection form)
+    private static JsonNode ReadEntry(ItemFormView item, IFormCollection form)
     {
         var entry = JsonNode.Parse(PostedForm.ReadAt(item.Fields, form, PathOf(item.Item)).GetRawText())!;
         entry[SittingFields.Item] = item.Item.Id.ToString();
-        entry[ItemTreatments.Field] = form[FieldPath.Name(WayOf(item.Item))].FirstOrDefault() ?? ItemTreatments.Own;
+        entry[ItemTreatments.Field] = form[FieldPath.Name(TreatmentPathOf(item.Item))].FirstOrDefault() ?? ItemTreatments.Separate;
         return entry;
     }
 }

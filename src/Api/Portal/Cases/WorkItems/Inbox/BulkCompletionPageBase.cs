@@ -29,7 +29,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// A value of <see cref="Left"/>: every row that was to be written and still waits. A URL is too short to list them
     /// all.
     /// </summary>
-    private const string All = "all";
+    private const string AllUnrecorded = "all";
 
     /// <summary>The most rows whose errors are shown at once.</summary>
     private const int MaxRowsWithErrors = 50;
@@ -90,10 +90,10 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected FormErrors Errors { get; private set; } = FormErrors.None;
 
     /// <summary>Null if no row was refused.</summary>
-    private protected SheetErrors? Refused { get; private set; }
+    private protected SheetErrors? RefusedRows { get; private set; }
 
     /// <summary>The errors for the top of the page.</summary>
-    private protected FormErrors SummaryErrors => Refused?.Summary ?? Errors;
+    private protected FormErrors SummaryErrors => RefusedRows?.Summary ?? Errors;
 
     /// <summary>The warnings to show before recording, by line. None of them blocks the line.</summary>
     private protected Dictionary<WorkItemKey, IReadOnlyList<string>> Warnings { get; private set; } = [];
@@ -113,13 +113,13 @@ public abstract class BulkCompletionPageBase : PortalPage
         ?? Sheet?.Rows.Select(row => row.Item?.Draft?.LeftBy).OfType<string>().FirstOrDefault();
 
     /// <summary>The part with which the sitting continues when all rows are written.</summary>
-    private protected SheetPartView? Next { get; private set; }
-    private protected string Back => From is null ? LastInbox.AddressOf(Http) : Addresses.Local(From);
+    private protected SheetPartView? NextPart { get; private set; }
+    private protected string BackAddress => From is null ? LastInbox.AddressOf(Http) : Addresses.Local(From);
     private protected int OpenCount => CountCases(Sheet!.Rows.Where(row => row.IsOpen));
 
     /// <summary>Whether any row has a result or an error to show.</summary>
     private protected bool HasResults =>
-        Sheet!.Rows.Any(row => State(row).Length > 0) || Refused is { MarksLines: true };
+        Sheet!.Rows.Any(row => DescribeState(row).Length > 0) || RefusedRows is { MarksLines: true };
     private protected int RecordedCount => Sent ?? CountCases(Sheet!.Rows.Where(row => row.DoneBy == Viewer.Person));
     private protected IReadOnlyList<FieldView> RowColumns => Sheet!.Trouble is null ? Sheet.Own : [];
     private protected bool AsksPapers =>
@@ -144,20 +144,20 @@ public abstract class BulkCompletionPageBase : PortalPage
         }
         if (Sheet?.Sheet is { } sheetKey)
         {
-            var readingOthers = Typists.DescribeAsync(Viewer.Person, sheetKey, Language);
+            var otherEditorsTask = Typists.DescribeAsync(Viewer.Person, sheetKey, Language);
             if ((SavedDraft = await Drafts.FindAsync(Viewer, sheetKey)) is { } draft)
                 Typed = SheetForm.FromDraft(Sheet, draft.Data).WithFilledBlanks();
-            OtherEditors = await readingOthers;
+            OtherEditors = await otherEditorsTask;
         }
         if (Sheet is null || IsPost)
             return;
         if (Sheet.Rows.Count > 0 && OpenCount == 0)
-            Next = await Queries.NextAsync(Viewer, Sheet);
+            NextPart = await Queries.NextPartAsync(Viewer, Sheet);
         // the user has just finished this sheet, and is also assigned the next part of the sitting
-        if (Next is { } next && RecordedCount > 0 && Sheet.Rows.All(row => row.Item is not { State: "confirm" }))
+        if (NextPart is { } next && RecordedCount > 0 && Sheet.Rows.All(row => row.Item is not { State: "confirm" }))
         {
             Go(
-                Addresses.With(
+                Addresses.WithQuery(
                     $"/work/sheets/{next.Key}",
                     ("sent", $"{RecordedCount}"),
                     ("done", "completed"),
@@ -170,7 +170,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         // the results are shown together with the question whether a second person without an account has signed
         if (Left is not null && Typed is not null)
             Counts = await UnreviewedCountsAsync(Typed.WithConfirmationAnswered());
-        ShowErrors(await RefusalsOfAsync(UnrecordedRows(), Typed), FormErrors.None);
+        ShowErrors(await CheckRowsAsync(UnrecordedRows(), Typed), FormErrors.None);
         if (Sheet.Trouble is null && (SheetPreview.IssuesNumbers(Sheet) || Typed is { HasBlanks: true }))
             Preview = await SheetPreview.BuildAsync(Previews, Viewer, Sheet, Typed, Language);
         if (Typed is { } draftForm)
@@ -181,14 +181,14 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>Returns the filled sheet, with the grades that its typed points allow.</summary>
     private async Task<BulkCompletionView> WithScoresAsync(BulkCompletionView sheet, SheetForm typed)
     {
-        var filled = typed.Filled();
+        var filled = typed.ApplyTypedValues();
         if (sheet.Sheet is not { } sheetKey)
             return filled;
         var rows = sheet
             .Lines.Where(line => line is { IsOpen: true, IsAlone: false, Item.Together.List: false })
             .SelectMany(line =>
                 line.Rows.Where(row => row.IsOpen && row.Item!.Form.Fields.Any(field => field.Scores is not null))
-                    .Select(row => (row.Key, typed.Completion(line, row).Data))
+                    .Select(row => (row.Key, typed.BuildCompletion(line, row).Data))
             );
         var scores = await Work.ScoresAsync(
             Viewer,
@@ -251,7 +251,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             : await Work.WarningsAsync(
                 Viewer,
                 sheet,
-                lines.ToDictionary(line => line.Row.Key, line => typed.Completion(line.Line, line.Row).Data),
+                lines.ToDictionary(line => line.Row.Key, line => typed.BuildCompletion(line.Line, line.Row).Data),
                 Language
             );
         return lines
@@ -262,13 +262,13 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>Returns the typed counts that no second person will review. A vote on a whole list has one result for all its rows.</summary>
     private async Task<(string Name, string Result)[]> UnreviewedCountsAsync(SheetForm typed)
     {
-        if (Sheet!.Sheet is not { } sheet || typed.Shared(PaperConfirmation.Id) is null)
+        if (Sheet!.Sheet is not { } sheet || typed.SharedValueOf(PaperConfirmation.Id) is null)
             return [];
         var rows = Sheet
             .Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsCompleted(line))
             .Select(line => (Line: line, Row: line.Rows.First(row => row.IsOpen)))
             .ToArray();
-        var forms = rows.ToDictionary(open => open.Row.Key, open => typed.Completion(open.Line, open.Row).Data);
+        var forms = rows.ToDictionary(open => open.Row.Key, open => typed.BuildCompletion(open.Line, open.Row).Data);
         var results = await Work.UnreviewedCountsAsync(Viewer, sheet, forms, Language);
         return
         [
@@ -294,7 +294,7 @@ public abstract class BulkCompletionPageBase : PortalPage
 
     /// <summary>Rows that were sent and still wait.</summary>
     private int[] UnrecordedRows() =>
-        Left == All
+        Left == AllUnrecorded
             ?
             [
                 .. Sheet!
@@ -313,7 +313,7 @@ public abstract class BulkCompletionPageBase : PortalPage
 
     /// <summary>Checks what was typed for these rows against the current state.</summary>
     /// <param name="typed">null to check each row's own draft</param>
-    private async Task<Dictionary<int, Refusal>> RefusalsOfAsync(int[] rows, SheetForm? typed)
+    private async Task<Dictionary<int, Refusal>> CheckRowsAsync(int[] rows, SheetForm? typed)
     {
         var refusals = new Dictionary<int, Refusal>();
         if (Sheet!.Sheet is { } sheet && typed is not null)
@@ -322,7 +322,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                 .RowsInOrder.Select(row => row.Index)
                 .Intersect(rows)
                 .Select(index =>
-                    (At: index, Request: typed.Request(Sheet.LineOf(Sheet.Rows[index]), Sheet.Rows[index]))
+                    (At: index, Request: typed.BuildRequest(Sheet.LineOf(Sheet.Rows[index]), Sheet.Rows[index]))
                 )
                 .Where(pair => pair.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[pair.At]).IsAlone)
                 .ToArray();
@@ -335,7 +335,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         foreach (var index in rows)
         {
             var row = Sheet.Rows[index];
-            var request = typed?.Completion(Sheet.LineOf(row), row) ?? await Commands.DraftedAsync(Viewer, row.Key);
+            var request = typed?.BuildCompletion(Sheet.LineOf(row), row) ?? await Commands.RequestFromDraftAsync(Viewer, row.Key);
             if (request is not null && await Commands.CheckAsync(Viewer, row.Key, request) is { } refusal)
                 refusals[index] = refusal;
         }
@@ -344,16 +344,16 @@ public abstract class BulkCompletionPageBase : PortalPage
 
     private void ShowErrors(Dictionary<int, Refusal> rowRefusals, FormErrors sheetErrors)
     {
-        Refused = rowRefusals.Count > 0 ? new SheetErrors(Sheet!, rowRefusals, sheetErrors, Language) : null;
-        Errors = Refused?.AtFields ?? sheetErrors;
+        RefusedRows = rowRefusals.Count > 0 ? new SheetErrors(Sheet!, rowRefusals, sheetErrors, Language) : null;
+        Errors = RefusedRows?.AtFields ?? sheetErrors;
     }
 
     /// <summary>The errors that stop all rows: a list over its quota, a missing outcome, and a paper with open blanks.</summary>
     private async Task<FormErrors> ErrorsOfSheetAsync(SheetForm typed)
     {
-        var errors = Preview.OpenBlanks > 0 ? BlankFields.StillOpen(Preview.OpenBlanks, Language) : FormErrors.None;
+        var errors = Preview.OpenBlanks > 0 ? BlankFields.OpenBlanksError(Preview.OpenBlanks, Language) : FormErrors.None;
         var hasQuota = Sheet!.Rows.Any(row => row.Item?.Together?.Quota is not null);
-        if (hasQuota && await CountQuotaAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
+        if (hasQuota && await CountQuotaAsync(typed.ApplyTypedValues()) is { Refuses: true, IsOver: true } over)
         {
             foreach (var refusal in over.Groups.Select(group => group.Refusal).OfType<string>())
                 errors = errors.With("quota", refusal);
@@ -378,17 +378,17 @@ public abstract class BulkCompletionPageBase : PortalPage
     private async Task RefuseSheetAsync(SheetForm typed, IEnumerable<int> rows, FormErrors sheetErrors)
     {
         var withOutcome = LacksOutcome(typed) ? typed.WithOutcome(Sheet!.Outcomes[0].Id) : typed;
-        var refusals = await RefusalsOfAsync([.. rows.Take(MaxRowsWithErrors)], withOutcome);
-        ShowErrors(refusals.Where(row => row.Value.Code != QuotaGuard.OverQuota).ToDictionary(), sheetErrors);
+        var refusals = await CheckRowsAsync([.. rows.Take(MaxRowsWithErrors)], withOutcome);
+        ShowErrors(refusals.Where(row => row.Value.Code != QuotaGuard.OverQuotaCode).ToDictionary(), sheetErrors);
         await ShowAsTypedAsync(typed);
     }
 
-    private protected string Address(IEnumerable<WorkItemKey> items, string? unrecorded = null) =>
-        Addresses.With(Here, ("items", PickedItems.Write(items)), ("left", unrecorded), ("from", From));
+    private protected string AddressOf(IEnumerable<WorkItemKey> items, string? unrecorded = null) =>
+        Addresses.WithQuery(PageAddress, ("items", PickedItems.Write(items)), ("left", unrecorded), ("from", From));
 
-    private protected string Here => Sheet?.Sheet is { } sheet ? $"/work/sheets/{sheet}" : "/work/together";
+    private protected string PageAddress => Sheet?.Sheet is { } sheet ? $"/work/sheets/{sheet}" : "/work/together";
 
-    private protected string State(BulkCompletionRowView row)
+    private protected string DescribeState(BulkCompletionRowView row)
     {
         if (row.Item is null)
             return T("Không còn của đồng chí", "No longer assigned to you");
@@ -442,15 +442,15 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         // a warning must come before recording: the page is shown once more, with its errors, and its warnings then count as seen
-        if ((await WarningsAsync(typed)).Keys.Any(line => PostedText(SheetForm.Name("warned", line)) is null))
+        if ((await WarningsAsync(typed)).Keys.Any(line => PostedText(SheetForm.InputName("warned", line)) is null))
         {
-            Go(Addresses.With(Here, ("left", All), ("from", From)));
+            Go(Addresses.WithQuery(PageAddress, ("left", AllUnrecorded), ("from", From)));
             return;
         }
         var counts = await UnreviewedCountsAsync(typed);
         if (counts.Length > 0 && PostedText(CountReview.Id) != CountReview.Fingerprint(counts))
         {
-            Go($"{Addresses.With(Here, ("left", All), ("from", From))}#{CountReview.Id}");
+            Go($"{Addresses.WithQuery(PageAddress, ("left", AllUnrecorded), ("from", From))}#{CountReview.Id}");
             return;
         }
         var unrecorded = (
@@ -460,13 +460,13 @@ public abstract class BulkCompletionPageBase : PortalPage
             .ToArray();
         if (Sheet.Sheet is { } finishedSheet && unrecorded.Length == 0)
             await Drafts.DropAsync(Viewer, finishedSheet);
-        var isShort = Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.MaxCount;
-        var next = isShort
-            ? Address(Sheet.Rows.Select(row => row.Key), unrecorded.Length > 0 ? string.Join('.', unrecorded) : null)
-            : Addresses.With(
-                Here,
+        var fitsInAddress = Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.MaxCount;
+        var next = fitsInAddress
+            ? AddressOf(Sheet.Rows.Select(row => row.Key), unrecorded.Length > 0 ? string.Join('.', unrecorded) : null)
+            : Addresses.WithQuery(
+                PageAddress,
                 ("sent", $"{CountCases(rows.ExceptBy(unrecorded, row => row.Index).Select(row => row.Item))}"),
-                ("left", unrecorded.Length > 0 ? All : null),
+                ("left", unrecorded.Length > 0 ? AllUnrecorded : null),
                 ("from", From)
             );
         GoAfterWriting(next, typed, isComplete: unrecorded.Length == 0);
@@ -493,13 +493,13 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>If the form is too large for a draft, shows it again unsaved and returns true.</summary>
     private async Task<bool> RefuseOverLimitAsync(SheetForm typed)
     {
-        var sheetErrors = typed.OverLimit();
+        var sheetErrors = typed.CheckLengthLimits();
         var rowRefusals = new Dictionary<int, Refusal>();
         // ticked work items share no draft, so each must fit into its own
         var withOwnDrafts = sheetErrors is null && Sheet!.Sheet is null ? Sheet.Rows : [];
         foreach (var (index, row) in withOwnDrafts.Index().Where(numbered => numbered.Item.IsOpen))
         {
-            var draft = DraftOf(typed.Completion(Sheet!.LineOf(row), row));
+            var draft = DraftOf(typed.BuildCompletion(Sheet!.LineOf(row), row));
             if (await Commands.CheckLimitsAsync(Viewer, row.Key, draft) is { } refusal)
                 rowRefusals[index] = refusal;
         }
@@ -524,9 +524,9 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>Applies the shortcut buttons: a suggested date, or the usual answer of the empty rows.</summary>
     private async Task<SheetForm> WithUsualAnswersAsync(SheetForm typed, string[] act)
     {
-        var points = UsualRows.Points(Sheet!, typed).ToArray();
+        var points = UsualRows.GetPointsToFill(Sheet!, typed).ToArray();
         typed = typed.With(points.Select(row => (SheetForm.Path(row.Line, row.Column.Id), row.Points)));
-        typed = typed.With([.. UsualRows.Choices(Sheet!, typed)]);
+        typed = typed.With([.. UsualRows.GetChoicesToFill(Sheet!, typed)]);
         if (
             act is ["same", var index]
             && int.TryParse(index, CultureInfo.InvariantCulture, out var number)
@@ -536,14 +536,14 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (act is ["day", var field, var day])
             typed = typed.With([(field, day)]);
         if (act is ["usual-votes", ..] && UsualRows.FindInvalidCount(Sheet!, typed) is null)
-            typed = typed.With(UsualRows.Votes(Sheet!, typed, only: act.ElementAtOrDefault(1)));
+            typed = typed.With(UsualRows.GetVotesToFill(Sheet!, typed, only: act.ElementAtOrDefault(1)));
         if (points.Length == 0)
             return typed;
         // the grade of these rows follows from their points, as it does when the points are typed
-        var measured = (await WithScoresAsync(Sheet!, typed)).Lines.ToDictionary(line => line.Key);
+        var scoredLines = (await WithScoresAsync(Sheet!, typed)).Lines.ToDictionary(line => line.Key);
         var grades =
             from row in points
-            let scores = measured[row.Line.Key].Field(row.Column.Id)?.Scores
+            let scores = scoredLines[row.Line.Key].Field(row.Column.Id)?.Scores
             where
                 scores is { Sum: not null, Field: not null, Ceiling: not null }
                 && typed.ValueOf(row.Line, scores.Field) is null
@@ -557,32 +557,32 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (
             act is ["down", var groupNumber]
             && int.TryParse(groupNumber, CultureInfo.InvariantCulture, out var group)
-            && await CountQuotaAsync(typed.Filled()) is { } quota
-            && quota.Groups.ElementAtOrDefault(group) is { } over
+            && await CountQuotaAsync(typed.ApplyTypedValues()) is { } quota
+            && quota.Groups.ElementAtOrDefault(group) is { } quotaGroup
         )
-            typed = typed.MovedDown(quota, over.Over);
+            typed = typed.WithRowsMovedDown(quota, quotaGroup.Over);
         // a refusal shows the form again, which must carry the version of this draft
         SavedDraft = await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
         if (
             act is ["open", var id]
-            && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } alone
+            && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } rowToOpen
         )
         {
-            if (Sheet.LineOf(alone) is var line && (!line.IsAlone || Sheet.Shared.Count > 0))
-                await SaveRowDraftAsync(alone, typed.Completion(line, alone));
+            if (Sheet.LineOf(rowToOpen) is var line && (!line.IsAlone || Sheet.Shared.Count > 0))
+                await SaveRowDraftAsync(rowToOpen, typed.BuildCompletion(line, rowToOpen));
             Go($"/work-items/{id}");
             return true;
         }
-        if (act is ["usual-votes", ..] && UsualRows.FindInvalidCount(Sheet!, typed) is var (count, why))
+        if (act is ["usual-votes", ..] && UsualRows.FindInvalidCount(Sheet!, typed) is var (count, reason))
         {
-            Errors = FormErrors.ForField(count, why.In(Language));
-            Sheet = typed.Filled();
+            Errors = FormErrors.ForField(count, reason.In(Language));
+            Sheet = typed.ApplyTypedValues();
             return true;
         }
         if (act is not ["draft" or "day" or "same" or "usual" or "usual-votes" or "down" or "only", ..])
             return false;
         Go(
-            Addresses.With(Here, ("only", act is ["only", var mark] ? mark : Only), ("from", From))
+            Addresses.WithQuery(PageAddress, ("only", act is ["only", var mark] ? mark : Only), ("from", From))
                 + (act[0] is "draft" or "day" ? "" : "#rows")
         );
         return true;
@@ -596,7 +596,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         (int Index, BulkCompletionRowView Item)[] rows
     )
     {
-        SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet!.LineOf(row.Item), row.Item))];
+        SheetRowRequest[] requests = [.. rows.Select(row => typed.BuildRequest(Sheet!.LineOf(row.Item), row.Item))];
         var unrecorded = new List<int>();
         foreach (
             var ((row, request), refusal) in rows.Zip(requests)
@@ -619,7 +619,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         var unrecorded = new List<int>();
         foreach (var (index, row) in rows)
         {
-            var request = typed.Completion(Sheet!.LineOf(row), row);
+            var request = typed.BuildCompletion(Sheet!.LineOf(row), row);
             if ((await Commands.CompleteAsync(Viewer, row.Key, request)).IsDone)
                 continue;
             await Cases.TickAsync(Viewer, row.Key.Case, request.Dossier!);

@@ -30,10 +30,10 @@ internal static class SheetEndpoints
             return Problems.Create(Refusals.TooLarge(AutosaveEndpoints.MaxBytes), http);
         if (!http.Request.HasFormContentType)
             return Problems.Create(Problems.WrongType, http);
-        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(caller.Viewer, key))
+        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayEditAsync(caller.Viewer, key))
             return Problems.Create(Refusals.NotFound, http);
-        var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
-        if (typed.OverLimit() is { } tooLong)
+        var typed = new SheetForm(EmptySheet, await http.Request.ReadFormAsync(http.RequestAborted));
+        if (typed.CheckLengthLimits() is { } tooLong)
             return Problems.Create(tooLong, http);
         if (await drafts.SaveAsync(caller.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
             return TypedResults.Ok(
@@ -49,13 +49,13 @@ internal static class SheetEndpoints
                     )
                 )
             );
-        var other = await drafts.FindAsync(caller.Viewer, key);
+        var storedDraft = await drafts.FindAsync(caller.Viewer, key);
         return Problems.Create(
             Refusal.StaleVersion,
             http,
-            other is null ? null : new Dictionary<string, object?> { ["version"] = other.Version }
+            storedDraft is null ? null : new Dictionary<string, object?> { ["version"] = storedDraft.Version }
         );
     }
 
-    private static readonly BulkCompletionView Empty = new([], [], [], [], null, [], null);
+    private static readonly BulkCompletionView EmptySheet = new([], [], [], [], null, [], null);
 }

@@ -17,7 +17,7 @@ internal sealed class SheetErrors
 
     private readonly List<Mistake> mistakes;
     private readonly HashSet<WorkItemKey> invalidLines;
-    private readonly HashSet<WorkItemKey> openLines;
+    private readonly HashSet<WorkItemKey> unfoldedLines;
 
     /// <param name="refusals">by the row's index in the sheet</param>
     /// <param name="sheetErrors">the errors of the sheet as a whole</param>
@@ -45,9 +45,9 @@ internal sealed class SheetErrors
         ).In(language);
         var summary = Summarise(language);
         AtFields = ErrorsOf(title, mistakes);
-        Summary = ErrorsOf(title, [.. summary.OrderBy(mistake => PlaceOf(mistake, sheet))]);
+        Summary = ErrorsOf(title, [.. summary.OrderBy(mistake => SortOrderOf(mistake, sheet))]);
         invalidLines = LinesOf(mistakes);
-        openLines = LinesOf(summary);
+        unfoldedLines = LinesOf(summary);
     }
 
     public FormErrors AtFields { get; }
@@ -59,9 +59,9 @@ internal sealed class SheetErrors
     /// <summary>The path of an error that concerns a line, but none of its fields.</summary>
     public static string PathOf(BulkLineView line) => $"row-{line.Key}";
 
-    public bool Marks(BulkLineView line) => invalidLines.Contains(line.Key);
+    public bool IsInvalid(BulkLineView line) => invalidLines.Contains(line.Key);
 
-    public bool Opens(BulkLineView line) => openLines.Contains(line.Key);
+    public bool ShouldUnfold(BulkLineView line) => unfoldedLines.Contains(line.Key);
 
     private static IEnumerable<Mistake> MistakesIn(
         BulkCompletionView sheet,
@@ -73,28 +73,28 @@ internal sealed class SheetErrors
         var line = sheet.LineOf(row);
         var name = row.Item!.Case.Subject.Name;
         if (refusal.Errors.Count == 0)
-            yield return OfLine(PathOf(line), refusal.Sentence);
+            yield return MistakeInLine(PathOf(line), refusal.Sentence);
         foreach (var (path, sentences) in refusal.Errors)
         {
             if (VoteCounts.IsDerivedError(path, refusal.Errors.ContainsKey))
                 continue;
             foreach (var sentence in sentences)
-                yield return At(path, sentence);
+                yield return MistakeAtPath(path, sentence);
         }
 
-        Mistake At(string path, Text sentence)
+        Mistake MistakeAtPath(string path, Text sentence)
         {
             var field = FieldOf(path);
             var isShared =
                 sheet.Shared.Any(shared => shared.Id == field) || path is "comment" or "outcome" && sheet.Sheet is null;
             if (isShared)
                 return new(path, Line: null, Name: null, sentence.In(language));
-            if (!sheet.Own.Concat(line.More).Any(own => own.Id == field))
-                return OfLine(PathOf(line), sentence);
-            return OfLine(SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path), sentence);
+            if (!sheet.Own.Concat(line.More).Any(rowField => rowField.Id == field))
+                return MistakeInLine(PathOf(line), sentence);
+            return MistakeInLine(SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path), sentence);
         }
 
-        Mistake OfLine(string path, Text sentence)
+        Mistake MistakeInLine(string path, Text sentence)
         {
             var words = sentence.In(language);
             var beginsWithName = words.StartsWith($"{name}: ", StringComparison.Ordinal);
@@ -121,7 +121,7 @@ internal sealed class SheetErrors
     }
 
     /// <summary>The shared fields come first, in the order of the page.</summary>
-    private static int PlaceOf(Mistake mistake, BulkCompletionView sheet) =>
+    private static int SortOrderOf(Mistake mistake, BulkCompletionView sheet) =>
         mistake.Line is null
             ? sheet.Shared.TakeWhile(field => field.Id != FieldOf(mistake.Path)).Count()
             : int.MaxValue;

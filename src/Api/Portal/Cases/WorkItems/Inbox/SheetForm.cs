@@ -66,7 +66,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         );
 
     /// <summary>Returns a refusal for the first text that is too long, or null if all fit.</summary>
-    public Refusal? OverLimit()
+    public Refusal? CheckLengthLimits()
     {
         var refusals =
             from input in Shortened
@@ -91,21 +91,21 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 
     public static string Path(BulkLineView line, string field) => FieldPath.Under(line.Key.ToString(), field);
 
-    public static string Name(string prefix, WorkItemKey key) => $"{prefix}.{key}";
+    public static string InputName(string prefix, WorkItemKey key) => $"{prefix}.{key}";
 
     /// <summary>
     /// True if the row was on the submitted page and must be written. A row that was added later, or left out, stays
     /// unchanged.
     /// </summary>
     public bool IsSent(BulkLineView line, BulkCompletionRowView row) =>
-        TextOf(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsIncluded(line));
+        TextOf(InputName("version", row.Key)) is not null && (sheet.Sheet is null || IsIncluded(line));
 
     /// <summary>A line is written unless it was unticked. A line that has a page of its own can only be put off here.</summary>
     public bool IsIncluded(BulkLineView line) =>
         line.IsAlone
             ? IsPutOff(line)
-            : form.ContainsKey(Name("take", line.Key))
-                || !(line.MustWait || form.ContainsKey(Name("version", line.Key)));
+            : form.ContainsKey(InputName("take", line.Key))
+                || !(line.MustWait || form.ContainsKey(InputName("version", line.Key)));
 
     /// <param name="typed">null if nothing was typed yet</param>
     public static bool IsTicked(BulkLineView line, SheetForm? typed) => typed?.IsIncluded(line) ?? !line.MustWait;
@@ -113,10 +113,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// <summary>The keys of the ticked rows that no longer wait for this user.</summary>
     public IEnumerable<string> MissedRows()
     {
-        const string ticked = "take.";
+        const string tickPrefix = "take.";
         var keys = form
-            .Keys.Where(name => name.StartsWith(ticked, StringComparison.Ordinal))
-            .Select(name => name[ticked.Length..]);
+            .Keys.Where(name => name.StartsWith(tickPrefix, StringComparison.Ordinal))
+            .Select(name => name[tickPrefix.Length..]);
         return keys.Except(sheet.Rows.Where(row => row.IsOpen).Select(row => row.Key.ToString()));
     }
 
@@ -128,23 +128,23 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     {
         var typed = PostedForm.ReadAt(sheet.Own, form, line.Key.ToString());
         return sheet.Own.Any(field =>
-            line.Field(field.Id) is { } own && Plain(typed.Property(field.Id)) != Plain(own.Value)
+            line.Field(field.Id) is { } shownField && ToPlainText(typed.Property(field.Id)) != ToPlainText(shownField.Value)
         );
 
-        static string Plain(JsonElement? value) => value is { } known ? FormJson.ToText(known) : "";
+        static string ToPlainText(JsonElement? value) => value is { } known ? FormJson.ToText(known) : "";
     }
 
-    public string? GetValue(string prefix, BulkLineView line) => TextOf(Name(prefix, line.Key));
+    public string? GetValue(string prefix, BulkLineView line) => TextOf(InputName(prefix, line.Key));
 
     /// <summary>Builds the request that completes a row: the shared values, overridden by the row's own.</summary>
-    public CompleteRequest Completion(BulkLineView line, BulkCompletionRowView row) =>
+    public CompleteRequest BuildCompletion(BulkLineView line, BulkCompletionRowView row) =>
         completions.GetValueOrDefault(row) ?? (completions[row] = ReadCompletion(line, row));
 
     private CompleteRequest ReadCompletion(BulkLineView line, BulkCompletionRowView row)
     {
         var item = row.Item!;
         bool IsAsked(FieldView field) => item.Form.Fields.Any(same => same.Id == field.Id);
-        var own = PostedForm.ReadAt(InputsOf(line).Where(IsAsked), form, line.Key.ToString());
+        var rowValues = PostedForm.ReadAt(InputsOf(line).Where(IsAsked), form, line.Key.ToString());
         var ticks =
             GetValue("papers", line) == "true"
                 ? row.Papers.ToDictionary(paper => paper.Code, _ => new DossierTickRequest("checked"))
@@ -182,43 +182,43 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             shared,
             new BulkCompletionItem(
                 null,
-                int.TryParse(TextOf(Name("version", row.Key)), out var shownVersion) ? shownVersion : item.Version,
-                own,
+                int.TryParse(TextOf(InputName("version", row.Key)), out var shownVersion) ? shownVersion : item.Version,
+                rowValues,
                 ticks,
                 outcome,
                 GetValue("comment", line)
             )
         );
-        return request with { Passages = RowTexts.OfSheetRow(row.Key, Passages), IsFromPage = true };
+        return request with { Passages = RowTexts.ForSheetRow(row.Key, Passages), IsFromPage = true };
     }
 
     /// <summary>Builds the request for a row: either put it off to another day, or complete it.</summary>
-    public SheetRowRequest Request(BulkLineView line, BulkCompletionRowView row) =>
+    public SheetRowRequest BuildRequest(BulkLineView line, BulkCompletionRowView row) =>
         !IsPutOff(line)
-            ? new(row.Key, Completion(line, row))
+            ? new(row.Key, BuildCompletion(line, row))
             : new(
                 row.Key,
                 null,
                 new PutOffRequest(
                     GetValue("reason", line),
                     PostedForm.ParseDate(GetValue("newDate", line)),
-                    int.TryParse(TextOf(Name("version", row.Key)), out var shownVersion) ? shownVersion : null
+                    int.TryParse(TextOf(InputName("version", row.Key)), out var shownVersion) ? shownVersion : null
                 )
             );
 
     /// <summary>Returns the form with one answer filled into all rows that have none. Typed values stay.</summary>
-    /// <param name="same">the label of that answer on the sheet</param>
-    public SheetForm WithAnswer(string same)
+    /// <param name="answerLabel">the label of that answer on the sheet</param>
+    public SheetForm WithAnswer(string answerLabel)
     {
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
         foreach (var line in sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false }))
         {
-            if (line.Item!.Together?.Same.FirstOrDefault(preset => preset.Label == same) is not { } answers)
+            if (line.Item!.Together?.Same.FirstOrDefault(preset => preset.Label == answerLabel) is not { } answers)
                 continue;
             if (answers.Set.EnumerateObject().Any(answer => line.LacksRows(answer.Name)))
-                typed[Name(ListAnswer, line.Key)] = same;
+                typed[InputName(ListAnswer, line.Key)] = answerLabel;
             foreach (var answer in answers.Set.EnumerateObject())
-                if (sheet.HasPlace(line, answer.Name) && line.Field(answer.Name) is { } field)
+                if (sheet.HasInput(line, answer.Name) && line.Field(answer.Name) is { } field)
                     foreach (var (path, words) in InputsOf(field, Path(line, field.Id), answer.Value))
                         if (string.IsNullOrWhiteSpace(typed.GetValueOrDefault(FieldPath.Name(path)).ToString()))
                             typed[FieldPath.Name(path)] = words;
@@ -234,9 +234,9 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     ) =>
         field.Scores switch
         {
-            { By: "total" } scores => [(path, ScoreWords.Typed(value, scores.Lines[0]))],
+            { By: "total" } scores => [(path, ScoreWords.InputText(value, scores.Lines[0]))],
             { } scores => scores.Lines.Select(line =>
-                (FieldPath.Under(path, line.Id), new StringValues(ScoreWords.Typed(value, line)))
+                (FieldPath.Under(path, line.Id), new StringValues(ScoreWords.InputText(value, line)))
             ),
             null =>
             [
@@ -253,13 +253,13 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         GetValue("newDate", line) is not null || GetValue("reason", line) is not null;
 
     /// <summary>The sheet with what was typed in its fields.</summary>
-    public BulkCompletionView Filled()
+    public BulkCompletionView ApplyTypedValues()
     {
         var shared = PostedForm.Read(sheet.Shared, form);
         return sheet with
         {
             Shared = [.. sheet.Shared.Select(field => field with { Value = shared.Property(field.Id) })],
-            Lines = [.. sheet.Lines.Select(Filled)],
+            Lines = [.. sheet.Lines.Select(ApplyTypedValues)],
         };
     }
 
@@ -267,10 +267,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     private IEnumerable<FieldView> InputsOf(BulkLineView line) =>
         sheet.Own.Select(column => line.Field(column.Id) is { Scores: not null } own ? own : column).Concat(line.More);
 
-    private BulkLineView Filled(BulkLineView line)
+    private BulkLineView ApplyTypedValues(BulkLineView line)
     {
         // a line that was not there when it was typed keeps its own values
-        if (!line.IsOpen || !form.ContainsKey(Name("version", line.Key)))
+        if (!line.IsOpen || !form.ContainsKey(InputName("version", line.Key)))
             return line;
         var typed = PostedForm.ReadAt(InputsOf(line), form, line.Key.ToString());
         FieldView Fill(FieldView field) =>
@@ -307,10 +307,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public string? ValueOf(BulkLineView line, string field) => TextOf(FieldPath.Name(Path(line, field)));
 
     /// <summary>What was typed into a field that all rows share, or null.</summary>
-    public string? Shared(string field) => TextOf(FieldPath.Name(field));
+    public string? SharedValueOf(string field) => TextOf(FieldPath.Name(field));
 
     /// <summary>What was typed as a column's value for all empty rows, or null.</summary>
-    public string? ForAll(FieldView column) => TextOf(UsualRows.Name(column));
+    public string? ValueForAllRows(FieldView column) => TextOf(UsualRows.InputNameOf(column));
 
     /// <summary>Returns the form with these values in the fields at their paths.</summary>
     public SheetForm With(IEnumerable<(string Path, string Value)> values)
@@ -328,7 +328,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// Fills in an unanswered paper confirmation. Use this only to compute results, which do not depend on the answer.
     /// </summary>
     public SheetForm WithConfirmationAnswered() =>
-        Shared(PaperConfirmation.Id) is null && sheet.Shared.Any(field => field.Id == PaperConfirmation.Id)
+        SharedValueOf(PaperConfirmation.Id) is null && sheet.Shared.Any(field => field.Id == PaperConfirmation.Id)
             ? With([(PaperConfirmation.Id, PaperConfirmation.OnPaper)])
             : this;
 
@@ -337,8 +337,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// </summary>
     public SheetForm WithFilledBlanks() =>
         With(
-            from blank in PostedPassages.FieldsIn(form, sheet.Shared)
-            where blank.Words is not null && Shared(blank.Field) is null
+            from blank in PostedPassages.ReadFilledFields(form, sheet.Shared)
+            where blank.Words is not null && SharedValueOf(blank.Field) is null
             select (blank.Field, blank.Words)
         );
 
@@ -346,7 +346,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// Returns the form with rows moved to the next lower grade. It sets the "down" field of a vote, or selects the lower grade if grades
     /// are chosen directly.
     /// </summary>
-    public SheetForm MovedDown(SheetQuota quota, IEnumerable<string> rows)
+    public SheetForm WithRowsMovedDown(SheetQuota quota, IEnumerable<string> rows)
     {
         var (field, value) =
             sheet.Own.Any(own => own.Id == GradedFields.Down) || quota.Field is null

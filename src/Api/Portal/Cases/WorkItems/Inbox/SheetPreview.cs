@@ -8,7 +8,7 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 /// <summary>Chooses the rows of a sheet that would print a paper, and previews them.</summary>
 internal static class SheetPreview
 {
-    public static bool Prints(BulkCompletionView sheet) => PrintingRows(sheet).Any();
+    public static bool PrintsPapers(BulkCompletionView sheet) => PrintingRows(sheet).Any();
 
     /// <summary>True if a row issues a numbered paper. That cannot be undone, so the sheet always previews it.</summary>
     public static bool IssuesNumbers(BulkCompletionView sheet) => PrintingRows(sheet).Any(row => row.Item!.Issues);
@@ -26,7 +26,7 @@ internal static class SheetPreview
             from row in PrintingRows(sheet)
             let line = sheet.LineOf(row)
             where typed?.IsCompleted(line) ?? !line.IsAlone
-            select (row.Key, typed?.Completion(line, row) ?? Untouched(row.Item!));
+            select (row.Key, typed?.BuildCompletion(line, row) ?? DefaultRequestFor(row.Item!));
         return previews.PreviewSheetAsync(viewer, rows, [.. sheet.Shared.Select(field => field.Id)], language);
     }
 
@@ -38,7 +38,7 @@ internal static class SheetPreview
             .RowsInOrder.Select(row => row.Item)
             .Where(row => row is { IsOpen: true, Item: { Prints: true, ToConfirm: null } });
 
-    private static CompleteRequest Untouched(WorkItemView item) =>
+    private static CompleteRequest DefaultRequestFor(WorkItemView item) =>
         CompleteRequest.WithInitialValues(item.Form) with
         {
             Outcome = item.UsualOutcome,

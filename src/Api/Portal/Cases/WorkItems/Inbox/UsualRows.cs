@@ -22,7 +22,7 @@ internal static class UsualRows
     ];
 
     /// <summary>The input that holds a column's value for all empty rows.</summary>
-    public static string Name(FieldView column) => $"all.{column.Id}";
+    public static string InputNameOf(FieldView column) => $"all.{column.Id}";
 
     /// <summary>The columns of points that several rows still lack.</summary>
     public static IEnumerable<FieldView> EmptyColumns(BulkCompletionView sheet) =>
@@ -41,23 +41,23 @@ internal static class UsualRows
         select lacking.First();
 
     /// <summary>The inputs that give each empty choice the answer for all rows.</summary>
-    public static IEnumerable<(string Path, string Answer)> Choices(BulkCompletionView sheet, SheetForm typed) =>
+    public static IEnumerable<(string Path, string Answer)> GetChoicesToFill(BulkCompletionView sheet, SheetForm typed) =>
         from choice in RequiredChoices(sheet)
-        let answer = typed.ForAll(choice.Field)
+        let answer = typed.ValueForAllRows(choice.Field)
         where answer is not null && typed.ValueOf(choice.Line, choice.Field.Id) is null
         select (SheetForm.Path(choice.Line, choice.Field.Id), answer);
 
     /// <summary>The grade that usually gets all votes of a row; null if the row has no ballot, or no grade was proposed.</summary>
-    public static BallotGradeView? GradeOf(BulkLineView line) =>
+    public static BallotGradeView? UsualGradeOf(BulkLineView line) =>
         line is { IsOpen: true, IsAlone: false } ? line.Field(GradedFields.Votes)?.Ballot?.Usual : null;
 
     /// <summary>The lines whose points are filled from the input for all rows, with those points.</summary>
-    public static IEnumerable<(BulkLineView Line, FieldView Column, string Points)> Points(
+    public static IEnumerable<(BulkLineView Line, FieldView Column, string Points)> GetPointsToFill(
         BulkCompletionView sheet,
         SheetForm typed
     ) =>
         from column in PointColumns(sheet)
-        let points = typed.ForAll(column)
+        let points = typed.ValueForAllRows(column)
         where points is not null
         from line in OpenLines(sheet)
         where line.Field(column.Id) is not null && typed.ValueOf(line, column.Id) is null
@@ -65,7 +65,7 @@ internal static class UsualRows
 
     /// <summary>The inputs that give all valid votes of a row to its usual grade. A row with votes for another grade stays as it is.</summary>
     /// <param name="only">the key of one line, or null for all lines</param>
-    public static IEnumerable<(string Path, string Votes)> Votes(
+    public static IEnumerable<(string Path, string Votes)> GetVotesToFill(
         BulkCompletionView sheet,
         SheetForm typed,
         string? only
@@ -73,14 +73,14 @@ internal static class UsualRows
     {
         foreach (var line in OpenLines(sheet).Where(line => only is null || only == line.Key.ToString()))
         {
-            if (GradeOf(line) is not { } usual)
+            if (UsualGradeOf(line) is not { } usual)
                 continue;
             var grades = line.Field(GradedFields.Votes)!.Ballot!.Grades;
             var isSplit = grades.Any(grade =>
                 grade.Id != usual.Id && typed.ValueOf(line, VotesFor(grade)) is not (null or "0")
             );
             var valid = BallotCounts
-                .Select(count => typed.ValueOf(line, count) ?? typed.Shared(count))
+                .Select(count => typed.ValueOf(line, count) ?? typed.SharedValueOf(count))
                 .OfType<string>()
                 .FirstOrDefault();
             if (!isSplit && valid is not null)
@@ -93,27 +93,27 @@ internal static class UsualRows
     /// <summary>Says which count at the head of the sheet cannot give the rows their votes, and why; null if all can.</summary>
     public static (string Field, Text Why)? FindInvalidCount(BulkCompletionView sheet, SheetForm typed)
     {
-        if (typed.Shared(VoteSheetFields.Present) is null)
+        if (typed.SharedValueOf(VoteSheetFields.Present) is null)
             return (VoteSheetFields.Present, new("Đồng chí ghi số có mặt trước.", "Enter the number present first."));
-        var most = OpenLines(sheet).Max(MostVoters);
+        var maxVoters = OpenLines(sheet).Max(MaxVotersOf);
         var invalidField = BallotCounts.LastOrDefault(count =>
-            typed.Shared(count) is { } number && !IsPossible(number)
+            typed.SharedValueOf(count) is { } number && !IsPossible(number)
         );
-        if (invalidField is null || most is null)
+        if (invalidField is null || maxVoters is null)
             return null;
         return (
             invalidField,
             new(
-                $"Chỉ {most} đồng chí được tính để bỏ phiếu. Đồng chí ghi một số không quá {most}.",
-                $"The number of eligible voters is {most}. Enter a number no higher than {most}."
+                $"Chỉ {maxVoters} đồng chí được tính để bỏ phiếu. Đồng chí ghi một số không quá {maxVoters}.",
+                $"The number of eligible voters is {maxVoters}. Enter a number no higher than {maxVoters}."
             )
         );
 
-        bool IsPossible(string number) => TypedNumber.ReadCount(number) <= most;
+        bool IsPossible(string number) => TypedNumber.ReadCount(number) <= maxVoters;
     }
 
     /// <summary>The row's base plus the members who are away, and who count only if they attend.</summary>
-    private static int? MostVoters(BulkLineView line)
+    private static int? MaxVotersOf(BulkLineView line)
     {
         var away = line.Field(VoteSheetFields.AlsoPresent)?.Fields?[0].Options?.Count ?? 0;
         return line.Field(GradedFields.Votes)?.Ballot?.Base + away;

@@ -47,7 +47,7 @@ internal static class AutosaveEndpoints
             return Problems.Create(Refusal.NotYours, http);
         var form = await http.Request.ReadFormAsync(http.RequestAborted);
         var typed = form.ContainsKey(PostedStep.PassagesOnly)
-            ? PostedStep.ReadPassages(item, await commands.DraftedAsync(caller.Viewer, key), form)
+            ? PostedStep.ReadPassages(item, await commands.RequestFromDraftAsync(caller.Viewer, key), form)
             : PostedStep.Read(item, form);
         var saving = await commands.SaveDraftAsync(caller.Viewer, key, typed.Draft);
         return saving.Saved is { } saved

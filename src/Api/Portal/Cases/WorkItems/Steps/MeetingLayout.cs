@@ -9,18 +9,18 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 {
     /// <summary>The checklists, whose rows the user only ticks off.</summary>
-    public IEnumerable<FieldView> Ticked => Fields.Where(input => input.Shown && IsTicked(input));
+    public IEnumerable<FieldView> Ticked => Fields.Where(input => input.Shown && IsChecklist(input));
 
-    public IEnumerable<FieldView> Open => Plain.Where(IsOpen);
+    public IEnumerable<FieldView> Open => OrdinaryFields.Where(IsOpen);
 
     /// <summary>The optional extras, each folded under its own name.</summary>
-    public IEnumerable<FieldView> Added => Plain.Where(IsAdded);
+    public IEnumerable<FieldView> Added => OrdinaryFields.Where(IsOptionalExtra);
 
     /// <summary>The details of the meeting, such as its date, place and chair.</summary>
-    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes);
+    public IEnumerable<FieldView> Head => Fields.Where(IsHeadField).Except(OfVotes);
 
     /// <summary><see cref="Head"/> for the screen, where the date may be only a suggestion.</summary>
-    public IEnumerable<FieldView> HeadToFill => Head.Select(WithDayAsked);
+    public IEnumerable<FieldView> HeadToFill => Head.Select(WithSuggestedDate);
 
     /// <summary>The fields that a meeting needs only when it takes the votes of other cases.</summary>
     public IReadOnlyList<FieldView> OfVotes =>
@@ -37,7 +37,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
             ]
             : [];
 
-    public IEnumerable<FieldView> Folded => Plain.Where(IsFolded);
+    public IEnumerable<FieldView> Folded => OrdinaryFields.Where(IsFolded);
 
     private IReadOnlyList<FieldView> Fields => item.Form.Fields;
 
@@ -48,7 +48,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
                 is { Type: FieldType.Choice, Required: true, Shown: true, OnlyWith: null, Options.Count: > 1 and <= 4 }
         );
 
-    private IReadOnlyList<FieldView> Plain =>
+    private IReadOnlyList<FieldView> OrdinaryFields =>
         field ??= [
             .. Fields.Where(input =>
                 input is { Shown: true, OnlyWith: null }
@@ -61,14 +61,14 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
                         or MeetingFields.OwnMotions
                     )
                 && !OfVotes.Contains(input)
-                && !IsOfHead(input)
+                && !IsHeadField(input)
                 && input != Quick
-                && !IsTicked(input)
+                && !IsChecklist(input)
             ),
         ];
 
     private FieldView? MainText =>
-        Plain.FirstOrDefault(input => input is { Type: FieldType.LongText, Id: not MeetingFields.Dissent });
+        OrdinaryFields.FirstOrDefault(input => input is { Type: FieldType.LongText, Id: not MeetingFields.Dissent });
 
     public FieldView? Motions => Fields.FirstOrDefault(input => input is { Id: MeetingFields.Motions, Shown: true });
 
@@ -76,7 +76,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         Fields.FirstOrDefault(input => input is { Id: MeetingFields.OwnMotions, Shown: true });
 
     /// <summary>The page shows what the minutes print, and every answer that is prefilled.</summary>
-    private bool IsOfHead(FieldView field) =>
+    private bool IsHeadField(FieldView field) =>
         field.Id
             is MeetingFields.MeetingDate
                 or MeetingFields.Place
@@ -87,7 +87,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
             && field != Quick;
 
     /// <summary>Without an invitation, nobody has named the day. The usual day of the month is then offered, and not filled in.</summary>
-    private FieldView WithDayAsked(FieldView field)
+    private FieldView WithSuggestedDate(FieldView field)
     {
         if (field.Id != MeetingFields.MeetingDate)
             return field;
@@ -98,7 +98,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
     }
 
     /// <summary>True for a list whose rows already exist and only have to be ticked off.</summary>
-    private bool IsTicked(FieldView field) =>
+    private bool IsChecklist(FieldView field) =>
         field.Id == MeetingFields.Lines && item.Lines.Any(line => !line.IsAlone)
         || field is { Type: FieldType.Repeat, Value: { ValueKind: JsonValueKind.Array } rows }
             && rows.GetArrayLength() > 0
@@ -112,13 +112,13 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         || HasError(field);
 
     /// <summary>Optional extras of a meeting, each folded under its own name: a proposal, tasks for the next month.</summary>
-    private bool IsAdded(FieldView field) =>
+    private bool IsOptionalExtra(FieldView field) =>
         !IsOpen(field)
         && field is { Required: false, Type: FieldType.LongText or FieldType.Repeat or FieldType.File }
         && field.Id is not (MeetingFields.Lines or MeetingFields.Dissent)
         && field.Fields?.Any(column => column.Id == MeetingFields.Done) != true;
 
-    private bool IsFolded(FieldView field) => !IsOpen(field) && !IsAdded(field);
+    private bool IsFolded(FieldView field) => !IsOpen(field) && !IsOptionalExtra(field);
 
     public bool HasError(FieldView field) =>
         errors.ByPath.Keys.Any(path => path == field.Id || path.StartsWith(field.Id + "[", StringComparison.Ordinal));

@@ -34,13 +34,13 @@ internal sealed record PostedStep(
     {
         var outcome = OutcomeOf(item, form);
         var data = PostedForm.Read(item.Form.Fields, form);
-        if (form.ContainsKey(OutboxPosts.WithoutPrivate))
+        if (form.ContainsKey(OutboxPosts.WithoutPrivateField))
             data = WithSavedPrivateValues(data, item);
         string?[] comments = [TextOf(form, "comment"), TextOf(form, $"comment.{outcome}")];
         var comment = string.Join('\n', comments.OfType<string>());
         return new(
             PostedItems.AddTo(data, item.Sitting, form),
-            WithPaperOfButton(Lines(item, form), item, form),
+            WithPaperOfButton(ReadChangedDossierLines(item, form), item, form),
             outcome,
             outcome is null ? null : TextOf(form, $"returnTo.{outcome}"),
             comment.Length > 0 ? comment : null,
@@ -58,13 +58,13 @@ internal sealed record PostedStep(
     /// </summary>
     public static PostedStep ReadPassages(WorkItemView item, CompleteRequest? drafted, IFormCollection form)
     {
-        var rest = drafted ?? CompleteRequest.WithInitialValues(new StepForm(item, Language.Vietnamese).Item.Form);
+        var baseRequest = drafted ?? CompleteRequest.WithInitialValues(new StepForm(item, Language.Vietnamese).Item.Form);
         var dossier = item.Draft?.Dossier ?? ImmutableDictionary<string, TypedLine>.Empty;
-        var version = rest.Version ?? item.Version;
-        var data = rest.Data!.Value;
-        foreach (var (field, words) in PostedPassages.FieldsIn(form, item.Form.Fields))
+        var version = baseRequest.Version ?? item.Version;
+        var data = baseRequest.Data!.Value;
+        foreach (var (field, words) in PostedPassages.ReadFilledFields(form, item.Form.Fields))
             data = FormEdits.Put(data, field, words);
-        return new(data, dossier, rest.Outcome, rest.ReturnTo, rest.Comment, version, DraftVersionOf(form))
+        return new(data, dossier, baseRequest.Outcome, baseRequest.ReturnTo, baseRequest.Comment, version, DraftVersionOf(form))
         {
             Passages = PostedPassages.Read(item.Passages, form),
         };
@@ -88,8 +88,8 @@ internal sealed record PostedStep(
     /// <summary>The outcome of the pressed button. A draft has the outcome whose reason was typed, or else the one that it had.</summary>
     private static string? OutcomeOf(WorkItemView item, IFormCollection form)
     {
-        if (TextOf(form, "outcome") is { } pressed)
-            return pressed;
+        if (TextOf(form, "outcome") is { } clicked)
+            return clicked;
         if (ActOf(form)?.Split(':') is ["preview", var previewed])
             return previewed;
         if (ActOf(form) is "send" or "preview")
@@ -112,10 +112,10 @@ internal sealed record PostedStep(
         new(Outcome, Data, Ticks, Comment, ReturnTo, ItemVersion) { Passages = Passages, IsFromPage = true };
 
     public IReadOnlyDictionary<string, DossierTickRequest> Ticks =>
-        Dossier.ToDictionary(line => line.Key, line => line.Value.Request());
+        Dossier.ToDictionary(line => line.Key, line => line.Value.ToRequest());
 
     /// <summary>Reads the inputs "d.{code}.state", "d.{code}.paperDate" and "d.{code}.keptAt".</summary>
-    private static Dictionary<string, TypedLine> Lines(WorkItemView item, IFormCollection form) =>
+    private static Dictionary<string, TypedLine> ReadChangedDossierLines(WorkItemView item, IFormCollection form) =>
         item
             .Dossier.Where(line => form.ContainsKey($"d.{line.Code}.state"))
             .Select(line =>

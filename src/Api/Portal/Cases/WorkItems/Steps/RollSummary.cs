@@ -19,7 +19,7 @@ internal static class RollSummary
     {
         if (field is not { Scores: { } scores, Value: { } points, ValueWords: null or "" })
             return field;
-        var typed = scores.Lines.Select(line => (line.Label, Points: ScoreWords.Typed(points, line)));
+        var typed = scores.Lines.Select(line => (line.Label, Points: ScoreWords.InputText(points, line)));
         var lines = typed
             .Where(line => !string.IsNullOrEmpty(line.Points))
             .Select(line => $"{line.Label}: {line.Points}");
@@ -64,7 +64,7 @@ internal static class RollSummary
                         },
                         { Id: MeetingFields.Motions, ValueWords.Length: > 0 } => field with
                         {
-                            ValueWords = MotionCounts.Words(field, areAllInFavour, language),
+                            ValueWords = MotionCounts.DescribeResults(field, areAllInFavour, language),
                         },
                         _ => field,
                     }

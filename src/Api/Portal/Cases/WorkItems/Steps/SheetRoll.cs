@@ -30,7 +30,7 @@ public sealed class SheetRoll
     /// <summary>
     /// Returns when the person counts for the quorum: "always", "present" (only if present) or "never".
     /// </summary>
-    public string Counts(int person)
+    public string QuorumRuleOf(int person)
     {
         if (RowsOf("counted").Any(row => row.Person == person))
             return "always";

@@ -38,7 +38,7 @@ public sealed class StepForm
 
     /// <summary>Returns the request that an outcome's button would send now.</summary>
     /// <param name="outcome">null for the draft's outcome, or else the usual one</param>
-    public CompleteRequest AsSent(CompleteRequest? drafted, string? outcome)
+    public CompleteRequest BuildRequest(CompleteRequest? drafted, string? outcome)
     {
         var request = drafted ?? CompleteRequest.WithInitialValues(Item.Form);
         return request with { Outcome = outcome ?? request.Outcome ?? Item.UsualOutcome, Passages = Item.Passages };

@@ -78,20 +78,20 @@ public abstract class StepPageBase : PortalPage
     private protected FormErrors Errors { get; set; } = FormErrors.None;
     private protected IReadOnlyDictionary<string, TypedLine> TypedDossier { get; private set; } =
         new Dictionary<string, TypedLine>();
-    private protected IReadOnlyList<FieldView> Typed { get; private set; } = [];
+    private protected IReadOnlyList<FieldView> UnsavedFields { get; private set; } = [];
     private protected string? ChosenOutcome { get; private set; }
     private protected string? ChosenReturn { get; private set; }
     private protected string? ChosenComment { get; private set; }
     private protected WorkItemKey Key { get; private set; }
 
-    private string Here => $"/work-items/{Key}";
+    private string StepPageAddress => $"/work-items/{Key}";
 
     /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
     private protected bool HasRoll =>
         View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Find(sheet) is not null;
 
     /// <summary>The form is a count, and shows its result. The results of a sitting or a poll are seen only on the check page.</summary>
-    private protected bool IsCountInView =>
+    private protected bool ShowsCountResult =>
         View is { IsCount: true, Sitting: null, Lines.Count: 0 } && KindSheet.ShowsResult(View);
 
     private protected string TitleOnDevice => $"{View!.Step.Name} · {View.Case.Subject.Name}";
@@ -103,7 +103,7 @@ public abstract class StepPageBase : PortalPage
             ($"/work-items/{item.Id}", item.Step.Name),
         ];
 
-    private string EndOfForm => HasRoll ? $"{Here}#agenda" : $"{Here}#f-outcome";
+    private string EndOfFormAddress => HasRoll ? $"{StepPageAddress}#agenda" : $"{StepPageAddress}#f-outcome";
 
     protected override async Task LoadAsync()
     {
@@ -125,14 +125,14 @@ public abstract class StepPageBase : PortalPage
         View = WithoutNationalNumber(View);
         if (PostErrors.Any && Posted.Count > 0)
         {
-            await ShowAsync(PostedStep.Read(View, Posted), PostErrors);
+            await ShowTypedAsync(PostedStep.Read(View, Posted), PostErrors);
             return;
         }
         if (View.Draft is { } draft)
-            Choose(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
+            SetChoices(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
         if (PostErrors.Any)
             Errors = PostErrors;
-        else if (Checked is not null && !IsPost && View.Mine && await Commands.DraftedAsync(Viewer, key) is { } drafted)
+        else if (Checked is not null && !IsPost && View.Mine && await Commands.RequestFromDraftAsync(Viewer, key) is { } drafted)
             Errors =
                 Checked == OnlyRows
                     ? await ValidateRowsAsync(drafted)
@@ -150,7 +150,7 @@ public abstract class StepPageBase : PortalPage
             }
             : item;
 
-    private void Choose(
+    private void SetChoices(
         string? outcome,
         string? returnTo,
         string? comment,
@@ -182,22 +182,22 @@ public abstract class StepPageBase : PortalPage
             return;
         var typed = PostedStep.Read(View, Posted);
         var (data, fileErrors) = await Uploads.AddAsync(typed.Data, View.Form.Fields, Posted, Viewer, Language);
-        var filled = await RowUploads.ReadAsync(data, View.Form.Fields, Posted, Language);
-        typed = typed with { Data = filled.Data };
-        if (filled.Errors.Any)
-            fileErrors = filled.Errors.And(fileErrors);
+        var imported = await RowUploads.ReadAsync(data, View.Form.Fields, Posted, Language);
+        typed = typed with { Data = imported.Data };
+        if (imported.Errors.Any)
+            fileErrors = imported.Errors.MergeWith(fileErrors);
         var act = PostedStep.ActOf(Posted) ?? "recheck";
         if (fileErrors is not null && (await Commands.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
         {
             // the valid files are now in the draft
-            var ofForm = act == "send" ? await ValidateAsync(typed.Completion, typed.Dossier) : null;
-            Refuse(fileErrors.And(ofForm), form: FormCollection.Empty);
+            var formErrors = act == "send" ? await ValidateAsync(typed.Completion, typed.Dossier) : null;
+            Refuse(fileErrors.MergeWith(formErrors), form: FormCollection.Empty);
             return;
         }
         // if a file with rows was uploaded, show those rows first, whichever button was clicked
-        if (filled is { List: { } list, Rows: { } rows })
+        if (imported is { List: { } list, Rows: { } rows })
         {
-            var report = RowUploads.Report(Here, OnlyRows, rows);
+            var report = RowUploads.ReportAddress(StepPageAddress, OnlyRows, rows);
             await SaveDraftAsync(typed, RowWindow.Around(list, 0).AddToAddress($"{report}#top"));
             return;
         }
@@ -213,14 +213,14 @@ public abstract class StepPageBase : PortalPage
                 await SendAsync(typed);
                 return;
             case ["preview", ..]:
-                await SaveDraftAsync(typed, Here + "/preview");
+                await SaveDraftAsync(typed, StepPageAddress + "/preview");
                 return;
             case ["add-row" or "leave-out" or "fill-down" or "show-rows", var path, ..]:
                 await EditRowsAsync(typed, act, path);
                 return;
             case ["undo-rows", var path] when item.Form.Fields.FirstOrDefault(field => field.Id == path) is { } list:
                 var restored = LastRowFile.Find(list)?.Before is { } rows ? FormEdits.Put(data, path, rows) : data;
-                await SaveDraftAsync(typed with { Data = restored }, $"{Here}#{FieldPath.Id(path)}");
+                await SaveDraftAsync(typed with { Data = restored }, $"{StepPageAddress}#{FieldPath.Id(path)}");
                 return;
             case ["day", var path, _]:
                 await SaveDraftAsync(
@@ -228,52 +228,52 @@ public abstract class StepPageBase : PortalPage
                     {
                         Data = FormEdits.ApplyButton(data, act),
                     },
-                    $"{Here}#{FieldPath.Id(path)}"
+                    $"{StepPageAddress}#{FieldPath.Id(path)}"
                 );
                 return;
             case ["fill", var values]:
                 var firstFilled = FieldPath.Id(values.Split('=')[0]);
-                await SaveDraftAsync(typed with { Data = FormEdits.ApplyButton(data, act) }, $"{Here}#{firstFilled}");
+                await SaveDraftAsync(typed with { Data = FormEdits.ApplyButton(data, act) }, $"{StepPageAddress}#{firstFilled}");
                 return;
             case ["photo", _, ..]:
                 var paper = Uri.EscapeDataString(act["photo:".Length..]);
-                await SaveDraftAsync(typed, Addresses.With($"/cases/{item.Case.Id}/scans/{paper}", ("to", Here)));
+                await SaveDraftAsync(typed, Addresses.WithQuery($"/cases/{item.Case.Id}/scans/{paper}", ("to", StepPageAddress)));
                 return;
             case ["ask"]:
-                await SaveDraftAsync(typed, Addresses.With($"/cases/{item.Case.Id}/talk", ("step", $"{Key}")));
+                await SaveDraftAsync(typed, Addresses.WithQuery($"/cases/{item.Case.Id}/talk", ("step", $"{Key}")));
                 return;
-            case ["recheck"] when RowWindow.After(Posted, item.Form.Fields, data).List is { } searched:
+            case ["recheck"] when RowWindow.AfterButton(Posted, item.Form.Fields, data).List is { } searched:
                 await EditRowsAsync(typed, act, searched);
                 return;
-            case ["way", var path, var way]:
-                data = FormEdits.Put(data, FieldPath.Under(path, ItemTreatments.Field), way);
-                await SaveDraftAsync(typed with { Data = data }, $"{Here}#{FieldPath.Id(path)}");
+            case ["way", var path, var treatment]:
+                data = FormEdits.Put(data, FieldPath.Under(path, ItemTreatments.Field), treatment);
+                await SaveDraftAsync(typed with { Data = data }, $"{StepPageAddress}#{FieldPath.Id(path)}");
                 return;
             case ["pick", var path]:
-                await SaveDraftAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
+                await SaveDraftAsync(typed, Addresses.WithQuery($"{StepPageAddress}/pick", ("field", path)));
                 return;
             case ["record", var id]:
                 await Agenda.PrepareAsync(Viewer, item, id, data, Language);
-                await SaveDraftAsync(typed, item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
+                await SaveDraftAsync(typed, item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : StepPageAddress);
                 return;
             case ["example"]:
                 await FillInExampleAsync(typed);
                 return;
             case ["claim"]:
-                await AnswerAsync(await Commands.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
+                await RefuseOrFinishAsync(await Commands.ClaimAsync(Viewer, Key), typed, $"{StepPageAddress}?done=claim");
                 return;
             case ["release"]:
-                await AnswerAsync(
+                await RefuseOrFinishAsync(
                     await Commands.ReleaseAsync(Viewer, Key),
                     typed,
                     $"/cases/{item.Case.Id}?done={(item.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}"
                 );
                 return;
             case ["draft"]:
-                await SaveDraftAsync(typed, $"{Here}?done=draft");
+                await SaveDraftAsync(typed, $"{StepPageAddress}?done=draft");
                 return;
             default:
-                await SaveDraftAsync(typed, EndOfForm);
+                await SaveDraftAsync(typed, EndOfFormAddress);
                 return;
         }
     }
@@ -282,10 +282,10 @@ public abstract class StepPageBase : PortalPage
     {
         var request = typed.Completion;
         if (await ValidateAsync(request, typed.Dossier) is { } formErrors)
-            await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", formErrors);
+            await SaveAsync(typed, $"{StepPageAddress}?checked=send#{ErrorSummary.Id}", formErrors);
         else if (await NeedsCheckPageAsync(typed))
             // "{draft}" is replaced with the version of the saved draft
-            await SaveDraftAsync(typed, Here + "/check?draft={draft}", isValid: true);
+            await SaveDraftAsync(typed, StepPageAddress + "/check?draft={draft}", isValid: true);
         else
             await CompleteAsync(typed);
     }
@@ -307,9 +307,9 @@ public abstract class StepPageBase : PortalPage
 
     /// <summary>Whether a count that has no warning will wait for somebody to confirm it.</summary>
     private async Task<bool> GoesToSecondPersonAsync(PostedStep typed) =>
-        IsCountInView
+        ShowsCountResult
         && Approval is not { BlocksSending: true }
-        && (await Commands.TryAsync(Viewer, Key, typed.Completion)).Value is { Answer.ConfirmWorkItem: not null }
+        && (await Commands.DryRunAsync(Viewer, Key, typed.Completion)).Value is { Answer.ConfirmWorkItem: not null }
         && await Work.WorkItemAsync(Viewer, Key, Language, typed.Data) is { Warnings.Count: 0 };
 
     /// <summary>Whether the typed day gets a warning. The check page shows it.</summary>
@@ -336,17 +336,17 @@ public abstract class StepPageBase : PortalPage
         if (day is { Given: { } usual } && !FormJson.HasContent(typed.Data.Property(day.Id)))
             typed = typed with { Data = FormEdits.Put(typed.Data, day.Id, FormJson.ToText(usual)) };
         var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? typed.Data;
-        await SaveDraftAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
+        await SaveDraftAsync(typed with { Data = example, Dossier = papers }, EndOfFormAddress);
     }
 
     private Task EditRowsAsync(PostedStep typed, string act, string path)
     {
         var data = FormEdits.ApplyButton(typed.Data, act);
-        var window = RowWindow.After(Posted, View!.Form.Fields, data);
+        var window = RowWindow.AfterButton(Posted, View!.Form.Fields, data);
         // after removing a wrong row from a long list, the user continues with the other wrong rows
         var isCorrecting =
             Checked is not null && window.List is not null && act.StartsWith("leave-out", StringComparison.Ordinal);
-        var page = isCorrecting ? $"{Here}?checked={OnlyRows}" : Here;
+        var page = isCorrecting ? $"{StepPageAddress}?checked={OnlyRows}" : StepPageAddress;
         return SaveDraftAsync(typed with { Data = data }, window.AddToAddress($"{page}#{FieldPath.Id(path)}"));
     }
 
@@ -356,11 +356,11 @@ public abstract class StepPageBase : PortalPage
         if (View is { FindsOutcome: false, Outcomes: [var mainOutcome, ..] })
             drafted = drafted with { Outcome = drafted.Outcome ?? mainOutcome.Id };
         var errors = await ValidateAsync(drafted, TypedDossier) ?? FormErrors.None;
-        var inRows = $"{RowWindow.Read(Http.Request.Query).List}[";
+        var rowPathPrefix = $"{RowWindow.Read(Http.Request.Query).List}[";
         return new(
             "",
             new OrderedDictionary<string, IReadOnlyList<string>>(
-                errors.ByPath.Where(error => error.Key.StartsWith(inRows, StringComparison.Ordinal))
+                errors.ByPath.Where(error => error.Key.StartsWith(rowPathPrefix, StringComparison.Ordinal))
             )
         );
     }
@@ -376,13 +376,13 @@ public abstract class StepPageBase : PortalPage
                 "outcome",
                 T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step.")
             );
-        var ofForm = await Commands.CheckAsync(Viewer, Key, request) is { } refusal
+        var formErrors = await Commands.CheckAsync(Viewer, Key, request) is { } refusal
             ? FormErrors.From(refusal, Language)
             : FormErrors.None;
-        var errors = ofForm.Without(path => VoteCounts.IsDerivedError(path, ofForm.HasAt));
+        var errors = formErrors.Without(path => VoteCounts.IsDerivedError(path, formErrors.HasAt));
         foreach (var (code, line) in dossier)
             if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null)
-                errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
+                errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.ExplainError(text))}");
         // the lines of an agenda take their day and their people from the meeting, so they would repeat those errors
         var isMeetingKnown = !errors.Any || errors.ByPath.Count > 0 && !SharedMeetingFields.Any(errors.HasAt);
         if (
@@ -394,7 +394,7 @@ public abstract class StepPageBase : PortalPage
                 errors = errors.With(path, T(sentence));
         if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null } or { Votes: not null })
         {
-            var (items, refused) = await Sittings.TryAsync(Viewer, Key, request, Language);
+            var (items, refused) = await Sittings.DryRunAsync(Viewer, Key, request, Language);
             errors = refused is null
                 ? PostedItems.ErrorsOf(items, View.Sitting, Language)
                 : FormErrors.From(refused, Language);
@@ -427,11 +427,11 @@ public abstract class StepPageBase : PortalPage
                 Key.Case,
                 typed
                     .Dossier.Where(line => !untickedCodes.Contains(line.Key))
-                    .ToDictionary(line => line.Key, line => line.Value.Request())
+                    .ToDictionary(line => line.Key, line => line.Value.ToRequest())
             )
         );
         var unticked = typed.Dossier.Where(line => untickedCodes.Contains(line.Key)).ToDictionary();
-        var address = unticked.Count == 0 || isValid ? next : $"{Here}?checked=papers#{ErrorSummary.Id}";
+        var address = unticked.Count == 0 || isValid ? next : $"{StepPageAddress}?checked=papers#{ErrorSummary.Id}";
         await SaveAsync(typed with { Dossier = unticked }, address);
     }
 
@@ -456,7 +456,7 @@ public abstract class StepPageBase : PortalPage
         if (saving.Refusal is { } refusal)
             await RefuseAsync(
                 typed,
-                FormErrors.From(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors)
+                FormErrors.From(refusal, Language).MergeWith(refusal.Errors.IsEmpty ? null : formErrors)
             );
         else
             Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
@@ -465,10 +465,10 @@ public abstract class StepPageBase : PortalPage
     private async Task CompleteAsync(PostedStep typed)
     {
         var completion = await Agenda.CompleteAsync(Viewer, Key, typed.Completion, Language);
-        await AnswerAsync(completion.Result, typed, await AddressAfterAsync(completion));
+        await RefuseOrFinishAsync(completion.Result, typed, await AddressAfterAsync(completion));
     }
 
-    private async Task AnswerAsync(CommandResult result, PostedStep typed, string next)
+    private async Task RefuseOrFinishAsync(CommandResult result, PostedStep typed, string next)
     {
         if (result.Refusal is { } refusal)
             await RefuseAsync(typed, FormErrors.From(refusal, Language));
@@ -489,7 +489,7 @@ public abstract class StepPageBase : PortalPage
 
     /// <summary>The page of the case says what was done, and names the lines of an agenda that were not recorded.</summary>
     private string CasePageAfter(CompletionResult completion) =>
-        Addresses.With(
+        Addresses.WithQuery(
             $"/cases/{View!.Case.Id}",
             (
                 "done",
@@ -502,17 +502,17 @@ public abstract class StepPageBase : PortalPage
     private async Task RefuseAsync(PostedStep typed, FormErrors errors)
     {
         Refuse(errors);
-        await ShowAsync(typed, errors);
+        await ShowTypedAsync(typed, errors);
     }
 
-    private async Task ShowAsync(PostedStep typed, FormErrors errors)
+    private async Task ShowTypedAsync(PostedStep typed, FormErrors errors)
     {
         View = WithoutNationalNumber(await Work.WorkItemAsync(Viewer, Key, Language, typed.Data) ?? View!);
         View = View with { Passages = typed.Passages ?? View.Passages };
         Errors = errors.SortLike(View.Form.Fields);
-        Choose(typed.Outcome, typed.ReturnTo, typed.Comment, typed.Dossier);
+        SetChoices(typed.Outcome, typed.ReturnTo, typed.Comment, typed.Dossier);
         // A closed item shows what was recorded; what this person typed is shown beside it.
-        Typed = View is { State: "done" or "closed" } closed
+        UnsavedFields = View is { State: "done" or "closed" } closed
             ? InputSummary.Build(closed.Form.Fields, typed.Data, Language)
             : [];
     }
