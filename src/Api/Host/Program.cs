@@ -73,7 +73,7 @@ try
 
     using var shutdownTimeout = line.Command is null ? new ShutdownTimeout() : null;
     await using var app = builder.Build();
-    await app.CheckSettingsAsync(serves: line.Command is null);
+    await app.CheckSettingsAsync(isServer: line.Command is null);
     if (line.Command is not null)
         return await app.Services.RunAsync(line, Console.Out, Console.Error);
     app.WarnOfUnknownSettings();

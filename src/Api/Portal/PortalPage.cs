@@ -84,7 +84,11 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
             return;
         }
         Viewer = viewer;
-        if (!IsPost && Http.Request.Query.ContainsKey(StageParameter) && SavedForms.Read(Http, viewer.Account) is { } savedForm)
+        if (
+            !IsPost
+            && Http.Request.Query.ContainsKey(StageParameter)
+            && SavedForms.Read(Http, viewer.Account) is { } savedForm
+        )
             (refusedForm, PostErrors) = savedForm;
         await LoadAsync();
     }

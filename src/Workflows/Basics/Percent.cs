@@ -28,7 +28,8 @@ public static class Percent
     }
 
     /// <summary>Formats with two decimals always, for columns: "50,00 %".</summary>
-    public static string FormatWithDecimals(decimal part, decimal whole) => FormatWithDecimals(part, whole, Language.Vietnamese);
+    public static string FormatWithDecimals(decimal part, decimal whole) =>
+        FormatWithDecimals(part, whole, Language.Vietnamese);
 
     public static string FormatWithDecimals(decimal part, decimal whole, Language language) =>
         Print(Truncated(part, whole), "#,0.00", language);

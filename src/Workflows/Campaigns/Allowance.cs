@@ -17,7 +17,8 @@ public static class Allowance
                 .ThenBy(group => group.Key, StringComparer.Ordinal)
                 .Select(group => group.Value),
         ];
-        return cap.MergeSmallGroups(orderedSizes).Sum(mergedGroups => cap.Allowed(mergedGroups.Sum(groupIndex => orderedSizes[groupIndex])));
+        return cap.MergeSmallGroups(orderedSizes)
+            .Sum(mergedGroups => cap.Allowed(mergedGroups.Sum(groupIndex => orderedSizes[groupIndex])));
 
         int PositionOf(string group) =>
             order.Index().FirstOrDefault(indexed => indexed.Item == group, (Index: int.MaxValue, Item: group)).Index;

@@ -74,7 +74,8 @@ public sealed record Campaign
     public Term? Until { get; init; }
 
     /// <summary>Whether a milestone or a result applies to the cases of a procedure.</summary>
-    public static bool AppliesTo(string? onlyForProcedure, string procedure) => onlyForProcedure is null || onlyForProcedure == procedure;
+    public static bool AppliesTo(string? onlyForProcedure, string procedure) =>
+        onlyForProcedure is null || onlyForProcedure == procedure;
 
     /// <summary>The fields of the requested answers. They are stored with each sub-case and passed to the launching case at the end.</summary>
     public ImmutableArray<UnitColumn> Told { get; init; } = [];
@@ -219,6 +220,7 @@ public sealed record Milestone(
     /// <summary>Whether the cell itself is responsible for it, so that its secretary can be reminded.</summary>
     public bool IsOfCell =>
         Who.IsEmpty || Who.Any(who => who.Role is not null && who.Of is null or Organisations.Places.Cell);
+
     /// <summary>The label while the milestone is overdue.</summary>
     public Text LateWords => Late ?? new Text($"Chậm: {Label.Vi}", Label.English is { } en ? $"Overdue: {en}" : null);
 }

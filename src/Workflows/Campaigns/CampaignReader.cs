@@ -30,7 +30,8 @@ internal static class CampaignReader
             Plan = activity["plan"].Input.Text is { Length: > 0 } plan ? plan : null,
         };
         if (campaign.Opens.IsEmpty && activity["opens"].Input.IsNothing)
-            activity["opens"].ReportError("Chưa chọn quy trình để mở cho cấp dưới.", "Choose a procedure for the sub-cases.");
+            activity["opens"]
+                .ReportError("Chưa chọn quy trình để mở cho cấp dưới.", "Choose a procedure for the sub-cases.");
         if (campaign.Milestones.Length > Campaign.MaxMilestones)
             milestones.ReportError(
                 $"Nhiều nhất {Campaign.MaxMilestones} mốc.",
@@ -112,7 +113,9 @@ internal static class CampaignReader
     }
 
     private static UnitTable? ReadTable(Source source) =>
-        source.IsObject ? new(source["save"].ReadLocalizedText(), [.. source["columns"].Items.Select(ReadColumn)]) : null;
+        source.IsObject
+            ? new(source["save"].ReadLocalizedText(), [.. source["columns"].Items.Select(ReadColumn)])
+            : null;
 
     private static UnitColumn ReadColumn(Source source)
     {

@@ -81,7 +81,8 @@ internal static class Launch
     /// count as one limit.
     /// </summary>
     public static Refusal? CheckOrder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> dueDates) =>
-        dueDates.Zip(dueDates.Skip(1))
+        dueDates
+            .Zip(dueDates.Skip(1))
             .FirstOrDefault(pair =>
                 pair.First.Due >= pair.Second.Due && pair.First.Milestone.Due != pair.Second.Milestone.Due
             )
@@ -130,11 +131,18 @@ internal static class Launch
                 ? new PersonId((int)id)
                 : (PersonId?)null;
             var organisation =
-                Value.GetValue(row.Json, "organisation").Number is { } organisationId ? new OrganisationId((int)organisationId)
+                Value.GetValue(row.Json, "organisation").Number is { } organisationId
+                    ? new OrganisationId((int)organisationId)
                 : person is { } member ? facts.Member(member, today)?.Cell
                 : null;
             if (organisation is { } place)
-                yield return new LaunchedRow(index, number + 1, place, person, EvaluateAll(opens.Data, values.InRow(row)));
+                yield return new LaunchedRow(
+                    index,
+                    number + 1,
+                    place,
+                    person,
+                    EvaluateAll(opens.Data, values.InRow(row))
+                );
         }
     }
 }

@@ -59,7 +59,8 @@ internal static class SubCaseMeter
             && (milestone.Unless is null || !Holds(milestone.Unless));
 
         bool RevealsRestricted(Milestone milestone) =>
-            !restrictedSteps.IsEmpty && (milestone.Reached.Any(IsRestricted) || ReadsRestricted(milestone.Due?.References ?? []));
+            !restrictedSteps.IsEmpty
+            && (milestone.Reached.Any(IsRestricted) || ReadsRestricted(milestone.Due?.References ?? []));
 
         string? UndoneBy()
         {
@@ -90,8 +91,10 @@ internal static class SubCaseMeter
                     path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path
                 ).Split('.')[0]
             );
-        bool ReadsRestricted(IEnumerable<Reference> references) => references.Any(reference => IsRestricted(reference.Name));
-        bool Holds(Condition test) => (restrictedSteps.IsEmpty || !ReadsRestricted(test.References)) && test.Holds(values);
+        bool ReadsRestricted(IEnumerable<Reference> references) =>
+            references.Any(reference => IsRestricted(reference.Name));
+        bool Holds(Condition test) =>
+            (restrictedSteps.IsEmpty || !ReadsRestricted(test.References)) && test.Holds(values);
     }
 
     private static JsonElement? ColumnValuesOf(ImmutableArray<UnitColumn> columns, Func<string, Value> valueAt)

@@ -49,7 +49,11 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                         + "single-choice field."
                 );
             else if (field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: false })
-                foreach (var fixedValue in fixedValues.Where(fixedValue => field.Options.All(option => option.Id != fixedValue)))
+                foreach (
+                    var fixedValue in fixedValues.Where(fixedValue =>
+                        field.Options.All(option => option.Id != fixedValue)
+                    )
+                )
                     yield return Error(
                         mention.Node,
                         mention.Path,

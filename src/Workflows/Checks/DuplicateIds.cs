@@ -33,7 +33,11 @@ internal sealed class DuplicateIds() : ErrorCheck("duplicate-ids")
             .. definition
                 .Nodes.Values.OfType<FlowSwitch>()
                 .SelectMany(node =>
-                    FindDuplicates(node.Id, "cases", node.Cases.Select(branch => branch.Port).Append(FlowSwitch.Default))
+                    FindDuplicates(
+                        node.Id,
+                        "cases",
+                        node.Cases.Select(branch => branch.Port).Append(FlowSwitch.Default)
+                    )
                 ),
             .. definition
                 .Nodes.Values.OfType<FlowFork>()

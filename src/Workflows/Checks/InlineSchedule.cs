@@ -67,6 +67,7 @@ internal sealed record InlineSchedule(string? Node, string Path, Text Name, Immu
             };
         }
 
-        bool IsRestrictedStep(string? step) => definition.Class.IsNeedToKnow() || definition.SecretSteps().Contains(step ?? "");
+        bool IsRestrictedStep(string? step) =>
+            definition.Class.IsNeedToKnow() || definition.SecretSteps().Contains(step ?? "");
     }
 }

@@ -10,7 +10,9 @@ internal sealed class LoopWithoutExit() : ErrorCheck("loop-without-exit")
         var nodesThatCanEnd = NoPathToAnEnd.NodesThatCanEnd(graph);
         return graph
             .Definition.Nodes.Values.Where(node =>
-                graph.Reachable.Contains(node.Id) && !nodesThatCanEnd.Contains(node.Id) && graph.CanReach(node.Id, node.Id)
+                graph.Reachable.Contains(node.Id)
+                && !nodesThatCanEnd.Contains(node.Id)
+                && graph.CanReach(node.Id, node.Id)
             )
             .Select(node =>
                 Error(

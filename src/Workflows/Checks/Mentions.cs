@@ -342,7 +342,8 @@ internal static class Mentions
         ImmutableArray<Sequel> sequels,
         ImmutableArray<Field> fields
     ) =>
-        sequels.Index()
+        sequels
+            .Index()
             .SelectMany(indexed =>
                 List(node, $"{path}[#{indexed.Index}].when", indexed.Item.When, fields)
                     .Concat(List(node, $"{path}[#{indexed.Index}].of", indexed.Item.Of, fields))

@@ -11,7 +11,9 @@ internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
         var nodesThatCanEnd = NodesThatCanEnd(graph);
         return graph
             .Definition.Nodes.Values.Where(node =>
-                graph.Reachable.Contains(node.Id) && !nodesThatCanEnd.Contains(node.Id) && !graph.CanReach(node.Id, node.Id)
+                graph.Reachable.Contains(node.Id)
+                && !nodesThatCanEnd.Contains(node.Id)
+                && !graph.CanReach(node.Id, node.Id)
             )
             .Select(node =>
                 Error(

@@ -23,7 +23,9 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
             ),
             .. graph
                 .Definition.Interrupts.Index()
-                .SelectMany(indexed => CheckSequels(graph, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)),
+                .SelectMany(indexed =>
+                    CheckSequels(graph, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)
+                ),
         ];
 
     private IEnumerable<DefinitionProblem> CheckSequels(
@@ -38,7 +40,11 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 .Index()
                 .SelectMany(indexed =>
                     // a case may open the next case of its own procedure
-                    (indexed.Item.Procedure == graph.Definition.Id ? graph.Definition : findLatestVersion(indexed.Item.Procedure))
+                    (
+                        indexed.Item.Procedure == graph.Definition.Id
+                            ? graph.Definition
+                            : findLatestVersion(indexed.Item.Procedure)
+                    )
                         is not { } target
                         ? [NotPublished(graph, node, $"{path}[#{indexed.Index}].procedure", indexed.Item.Procedure)]
                         : UnknownFields(graph, node, $"{path}[#{indexed.Index}]", target, indexed.Item.Data.Keys)

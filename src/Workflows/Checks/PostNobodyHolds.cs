@@ -50,7 +50,9 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
             return null;
         var standIns = PostCoverage.StandIns(role, place, matter, directory, competence, today);
         var inVietnamese = standIns.Select(post => VietnameseNameOf(post.Role) + (post.IsAbove ? " cấp trên" : ""));
-        var inEnglish = standIns.Select(post => EnglishNameOf(post.Role) + (post.IsAbove ? " at the next level up" : ""));
+        var inEnglish = standIns.Select(post =>
+            EnglishNameOf(post.Role) + (post.IsAbove ? " at the next level up" : "")
+        );
         Text consequence =
             standIns.Length == 0
                 ? new("không ai nhận được việc", "the task cannot be assigned")

@@ -88,7 +88,11 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         && step.Outcomes.Any(outcome => isExcluded(node, outcome.Id));
 
     /// <summary>Returns every possible result of completing the node at a token, by outcome. A return also names its target.</summary>
-    public IEnumerable<(string Port, string? Target, State State)> ResultsOfCompleting(State state, int tokenIndex, string? host = null)
+    public IEnumerable<(string Port, string? Target, State State)> ResultsOfCompleting(
+        State state,
+        int tokenIndex,
+        string? host = null
+    )
     {
         var token = state.Tokens[tokenIndex];
         var others = state.Tokens.RemoveAt(tokenIndex);
@@ -138,7 +142,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         if (IsInIndependentForks(token))
             return true;
         var key = (token.Scope.Fork, token.Node);
-        return independenceCache.TryGetValue(key, out var cached) ? cached : independenceCache[key] = IsIndependent(key);
+        return independenceCache.TryGetValue(key, out var cached)
+            ? cached
+            : independenceCache[key] = IsIndependent(key);
     }
 
     private bool IsInIndependentForks(Token token) =>
@@ -315,7 +321,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private long workLeft = 1_000_000;
 
     /// <summary>Fires one join that is ready. If none is ready, the tokens stay unchanged.</summary>
-    private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) FireReadyJoin(ImmutableArray<Token> tokens)
+    private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) FireReadyJoin(
+        ImmutableArray<Token> tokens
+    )
     {
         var forks = definition.Forks;
         foreach (
@@ -344,7 +352,8 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             var isReady = mode switch
             {
                 JoinMode.WaitAllActive => stillComing.Length == 0,
-                JoinMode.WaitAll => arrived.Select(token => token.Via).Distinct().Count() >= definition.Map.CountIncoming(node)
+                JoinMode.WaitAll => arrived.Select(token => token.Via).Distinct().Count()
+                    >= definition.Map.CountIncoming(node)
                     || (!gathersScope && stillComing.Length == 0),
                 JoinMode.WaitAny => true,
             };

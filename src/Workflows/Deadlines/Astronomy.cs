@@ -49,7 +49,8 @@ internal static class Astronomy
             moment += term.Days * Math.Pow(eccentricity, Math.Abs(term.Sun)) * Sin(angle);
         }
         var nodeCorrection = -0.00017 * Sin(124.7746 - 1.56375588 * lunation);
-        var planetCorrection = 0.000325 * Sin(299.77 + 0.107408 * lunation) + 0.000165 * Sin(251.88 + 0.016321 * lunation);
+        var planetCorrection =
+            0.000325 * Sin(299.77 + 0.107408 * lunation) + 0.000165 * Sin(251.88 + 0.016321 * lunation);
         return moment + nodeCorrection + planetCorrection - DeltaT(centuries);
     }
 

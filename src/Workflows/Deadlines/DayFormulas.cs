@@ -33,7 +33,10 @@ public static class DayFormulas
     /// <summary>Whether the formula counts working days, or reads another deadline, which may count them too.</summary>
     internal static bool ReadsCalendar(Definition definition, Term? formula) =>
         formula is not null
-        && (ReadsPathUnder(definition, formula, "deadline") || WithNamedTerms(definition, formula).Any(CountsWorkingDays));
+        && (
+            ReadsPathUnder(definition, formula, "deadline")
+            || WithNamedTerms(definition, formula).Any(CountsWorkingDays)
+        );
 
     /// <summary>Whether the formula, or a term that it depends on, reads a path with this first segment.</summary>
     internal static bool ReadsPathUnder(Definition definition, Term formula, string head) =>

@@ -31,7 +31,10 @@ public sealed record SampleDeadline(
         var problems = new List<DefinitionProblem>();
         var settings = DeadlineReader.Read(new Source(deadline, "deadline", problems));
         if (settings is null || settings is { Rule: null, Due: null, Lasts.IsEmpty: true })
-            return (null, problems is [var first, ..] ? Refusal.ForField("lasts", "invalid", first.Sentence) : UnknownRule);
+            return (
+                null,
+                problems is [var first, ..] ? Refusal.ForField("lasts", "invalid", first.Sentence) : UnknownRule
+            );
         var values = new PreviewValues(start, given, rules, calendar, province);
         var inputPaths = (settings.Due ?? settings.From)
             ?.References.Where(reference => !reference.IsRule && !PreviewValues.IsKnown(reference.Name))

@@ -296,7 +296,10 @@ public sealed record Span(
         bool LeadsToEnd(string node) => Until.Any(end => Leads(node, end.Split('.')[0]));
 
         bool IsParallelBranch(Line line) =>
-            definition.Forks.OpensScope(line.From) && LeadsToEnd(line.From) && !LeadsToEnd(line.To) && Leads(line.To, step);
+            definition.Forks.OpensScope(line.From)
+            && LeadsToEnd(line.From)
+            && !LeadsToEnd(line.To)
+            && Leads(line.To, step);
     }
 }
 

@@ -99,7 +99,10 @@ internal sealed class DefinitionReader(Source source)
             return null;
         if (Enum.TryParse<Confidentiality>(text, out var found) && Enum.IsDefined(found))
             return found;
-        source.ReportError($"Không có mức bảo mật “{text}”.", $"Unknown confidentiality level “{text}”. Use A, B or C.");
+        source.ReportError(
+            $"Không có mức bảo mật “{text}”.",
+            $"Unknown confidentiality level “{text}”. Use A, B or C."
+        );
         return NeedToKnow.LowestRestrictedClass;
     }
 
@@ -207,7 +210,8 @@ internal sealed class DefinitionReader(Source source)
         var id = source["id"].RequiredText("id");
         var command = source["command"].RequiredText("command");
         if (command is not ("" or "withdraw" or "move" or "event"))
-            source["command"].ReportError($"Không có loại sự việc “{command}”.", $"Unknown interrupt type “{command}”.");
+            source["command"]
+                .ReportError($"Không có loại sự việc “{command}”.", $"Unknown interrupt type “{command}”.");
         return new Interrupt(
             id,
             command,

@@ -37,7 +37,9 @@ internal static class FieldReader
 
         ImmutableArray<Field> CustomFieldsOf(Part part) => [.. custom.Where(field => BelongsTo(part, field))];
         bool BelongsTo(Part part, Field field) =>
-            builtIn.Any(other => HasField(other, field)) ? HasField(part, field) : (field.Part ?? builtIn[^1].Id) == part.Id;
+            builtIn.Any(other => HasField(other, field))
+                ? HasField(part, field)
+                : (field.Part ?? builtIn[^1].Id) == part.Id;
     }
 
     private static bool HasField(Part part, Field field) => part.Fields.Any(builtIn => builtIn.Id == field.Id);

@@ -79,7 +79,8 @@ public sealed class Forks
         nodes[node] is FlowFork or FlowSwitch { MatchAny: true }
         || nodes[node].Ports.Any(port => port != HumanStep.Overdue && map.From(node, port).Length > 1);
 
-    private bool IsBorder(string fork, string node) => node == fork || (nodes[node] is FlowJoin && EndsScope(fork, node));
+    private bool IsBorder(string fork, string node) =>
+        node == fork || (nodes[node] is FlowJoin && EndsScope(fork, node));
 
     /// <summary>Whether lines lead from one node to the other without passing the fork.</summary>
     internal bool LeadsWithin(string fork, string from, string to) =>

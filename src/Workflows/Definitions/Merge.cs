@@ -32,7 +32,9 @@ public static partial class Merge
                 {
                     var name = match.Groups[1].Value;
                     var words = language(
-                        name.StartsWith(RulePrefix, StringComparison.Ordinal) ? describeRule(name[RulePrefix.Length..]) : describePath(name)
+                        name.StartsWith(RulePrefix, StringComparison.Ordinal)
+                            ? describeRule(name[RulePrefix.Length..])
+                            : describePath(name)
                     );
                     var hasUnit =
                         words.EndsWith(" đồng", StringComparison.Ordinal)

@@ -59,7 +59,8 @@ internal readonly record struct NodeSources(JsonElement Activities)
     }
 
     private static bool AreEquivalent(JsonElement oldNode, JsonElement newNode) =>
-        ContainsPropertiesOf(oldNode, newNode, IgnoredProperties) && ContainsPropertiesOf(newNode, oldNode, IgnoredProperties);
+        ContainsPropertiesOf(oldNode, newNode, IgnoredProperties)
+        && ContainsPropertiesOf(newNode, oldNode, IgnoredProperties);
 
     private static bool ContainsPropertiesOf(JsonElement node, JsonElement other, string[] ignored) =>
         other
@@ -68,7 +69,8 @@ internal readonly record struct NodeSources(JsonElement Activities)
             .All(property => node.TryGetProperty(property.Name, out var value) && HasSameValue(value, property));
 
     private static bool HasSameValue(JsonElement value, JsonProperty property) =>
-        property is { Name: "document", Value.ValueKind: JsonValueKind.Object } && value.ValueKind == JsonValueKind.Object
+        property is { Name: "document", Value.ValueKind: JsonValueKind.Object }
+        && value.ValueKind == JsonValueKind.Object
             ? ContainsPropertiesOf(value, property.Value, PaperTextProperties)
             : JsonElement.DeepEquals(value, property.Value);
 

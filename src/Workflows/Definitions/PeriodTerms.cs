@@ -117,7 +117,11 @@ public sealed record NextDay(Term Day) : ComputedTerm
 
     public override Value Evaluate(IValues values)
     {
-        if (values.GetValue("today").Day is not { } today || AsWholeNumber(Day.Evaluate(values)) is not { } day || day < 1)
+        if (
+            values.GetValue("today").Day is not { } today
+            || AsWholeNumber(Day.Evaluate(values)) is not { } day
+            || day < 1
+        )
             return Value.Empty;
         var next = DayInMonth(today);
         return Value.Of(next < today ? DayInMonth(new DateOnly(today.Year, today.Month, 1).AddMonths(1)) : next);

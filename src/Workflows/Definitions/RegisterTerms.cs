@@ -84,7 +84,8 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
     internal override string Name => "yearsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
 
-    public override Value Evaluate(IValues values) => CountCompletedYears(From.Evaluate(values).Day, To.Evaluate(values).Day);
+    public override Value Evaluate(IValues values) =>
+        CountCompletedYears(From.Evaluate(values).Day, To.Evaluate(values).Day);
 
     internal static Value CountCompletedYears(DateOnly? first, DateOnly? last) =>
         first is { } from && last is { } to && to >= from

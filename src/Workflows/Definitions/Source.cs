@@ -98,7 +98,8 @@ internal readonly record struct Source(
 
     public Source ForItem(int i, JsonElement item) => this with { Json = item, Path = $"{Path}[{i}]" };
 
-    public void ReportError(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
+    public void ReportError(string vi, string en) =>
+        Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
 
     /// <summary>Reports a missing value. The error uses the property's label, or the given words when there is no label.</summary>
     public void ReportMissing(string vi, string en) =>

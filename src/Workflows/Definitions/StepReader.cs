@@ -23,7 +23,10 @@ internal static class StepReader
             return kind.CanBeSkipped ? node with { OnlyWhen = ReadOnlyWhenCondition(activity) } : node;
         }
         activity["type"]
-            .ReportError($"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.", $"Unknown step type “{type}”.");
+            .ReportError(
+                $"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.",
+                $"Unknown step type “{type}”."
+            );
         return new UnknownNode(id, label, type);
     }
 
@@ -58,7 +61,10 @@ internal static class StepReader
             Part = source["part"].Text,
         };
         if (who is { Role: null, Person: null, Members: null })
-            source.ReportError("Cần một chức danh hoặc một người của hồ sơ.", "Choose a post or a person from the case.");
+            source.ReportError(
+                "Cần một chức danh hoặc một người của hồ sơ.",
+                "Choose a post or a person from the case."
+            );
         return who;
     }
 

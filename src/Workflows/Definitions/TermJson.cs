@@ -5,7 +5,10 @@ namespace Procedures.Definitions;
 /// <summary>Reads terms from a definition.</summary>
 internal static class TermJson
 {
-    private static readonly string[] ComputationNames = [.. TermFormat.Computations.Select(computation => computation.Name)];
+    private static readonly string[] ComputationNames =
+    [
+        .. TermFormat.Computations.Select(computation => computation.Name),
+    ];
 
     public static Term Parse(JsonElement json, string path)
     {
@@ -42,8 +45,15 @@ internal static class TermJson
         {
             "value" => new LiteralTerm(argument.Clone()),
             "rule" => new RuleTerm(ParseText(argument, argumentPath)),
-            "count" => new CountTerm(ParseText(argument, argumentPath), RowCondition()) { Where = ParseColumns(json, path, "where") },
-            "run" => new RunTerm(ParseText(argument, argumentPath), ParseTextProperty(json, path, "by"), RowCondition() ?? new All([])),
+            "count" => new CountTerm(ParseText(argument, argumentPath), RowCondition())
+            {
+                Where = ParseColumns(json, path, "where"),
+            },
+            "run" => new RunTerm(
+                ParseText(argument, argumentPath),
+                ParseTextProperty(json, path, "by"),
+                RowCondition() ?? new All([])
+            ),
             "values" => new ValuesTerm(
                 ParseText(argument, argumentPath),
                 json.TryGetProperty("of", out _) ? ParseTextProperty(json, path, "of") : null,
@@ -78,7 +88,11 @@ internal static class TermJson
                         (item, i) =>
                             item is PathTerm term
                                 ? term.Path
-                                : throw new DefinitionException($"{argumentPath}[{i}]", "Cần một đường dẫn.", "Enter a path.")
+                                : throw new DefinitionException(
+                                    $"{argumentPath}[{i}]",
+                                    "Cần một đường dẫn.",
+                                    "Enter a path."
+                                )
                     ),
             ]),
             "holds" => new HoldsTerm(ConditionJson.Parse(argument, argumentPath)),
@@ -95,7 +109,11 @@ internal static class TermJson
                     ? [.. argument.EnumerateArray().Select((element, i) => ParseCase(element, $"{argumentPath}[{i}]"))]
                     : throw new DefinitionException(argumentPath, "Cần một danh sách.", "Choose a list.")
             ),
-            "members" => new MembersTerm(ConditionJson.Parse(argument, argumentPath), Optional("of"), ParseColumns(json, path)),
+            "members" => new MembersTerm(
+                ConditionJson.Parse(argument, argumentPath),
+                Optional("of"),
+                ParseColumns(json, path)
+            ),
             "within" => ParsePair(argument, argumentPath, (a, b) => new WithinTerm(a, b)),
             "yearsBetween" => ParsePair(argument, argumentPath, (a, b) => new YearsBetween(a, b)),
             "reached" => new ReachedTerm(

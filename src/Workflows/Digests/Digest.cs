@@ -23,7 +23,12 @@ public static class Digest
             let consequence = item.ConsequenceOn(today, dueSoonDays)
             where consequence is not null
             let lastReport = lastReports.GetValueOrDefault((item.Case, item.Deadline))
-            select new DigestLine(item, consequence.Value, lastReport, IsNews(item, consequence.Value, lastReport, today));
+            select new DigestLine(
+                item,
+                consequence.Value,
+                lastReport,
+                IsNews(item, consequence.Value, lastReport, today)
+            );
         return
         [
             .. lines

@@ -20,7 +20,8 @@ public sealed class DigestBoard
         parked = [.. all.Where(item => item.IsParked && !item.Secret)];
         byAssignee = PairWithKeys(all.Where(item => !item.IsParked), item => item.Handlers)
             .ToLookup(pair => pair.Key, pair => pair.Item);
-        byOrganisation = PairWithKeys(visibleToLeaders, item => item.Places).ToLookup(pair => pair.Key, pair => pair.Item);
+        byOrganisation = PairWithKeys(visibleToLeaders, item => item.Places)
+            .ToLookup(pair => pair.Key, pair => pair.Item);
         overdueByParent = PairWithKeys(visibleToLeaders.Where(item => today > item.Due), item =>
                 item.Places.Where(place => tree.Find(place) is not null && place != tree.Root)
                     .Select(place => tree.Place("above", place, today)!.Value)

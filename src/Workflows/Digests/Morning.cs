@@ -74,7 +74,8 @@ public static class Morning
         DateOnly today
     )
     {
-        var unrestricted = ownTasks.Where(work => !work.Restricted)
+        var unrestricted = ownTasks
+            .Where(work => !work.Restricted)
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();

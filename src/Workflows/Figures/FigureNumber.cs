@@ -43,7 +43,10 @@ public readonly record struct FigureNumber(
             (null, _) => new("chưa có", "none yet"),
             (_, 0) => new("–"),
             ({ } n, null) => Numbers.Format(n),
-            ({ } n, { } of) => new($"{FormatVietnamese(n)}/{FormatVietnamese(of)}", $"{Numbers.Format(n).En}/{Numbers.Format(of).En}"),
+            ({ } n, { } of) => new(
+                $"{FormatVietnamese(n)}/{FormatVietnamese(of)}",
+                $"{Numbers.Format(n).En}/{Numbers.Format(of).En}"
+            ),
         };
 
     /// <summary>Adds up shares. The sum of an empty list is unknown.</summary>

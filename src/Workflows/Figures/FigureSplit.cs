@@ -56,7 +56,10 @@ public static class FigureSplit
         [
             .. partIndexes
                 .Where(part =>
-                    cellCounts[part.Value] + now[part.Value].Members + now[part.Value].Admitted + now[part.Value].StruckOff
+                    cellCounts[part.Value]
+                        + now[part.Value].Members
+                        + now[part.Value].Admitted
+                        + now[part.Value].StruckOff
                     > 0
                 )
                 .Select(part => new FigurePart(

@@ -46,7 +46,11 @@ public sealed class MemberBook
         if (people.Count == 0)
             return this;
         var updatedPeople = people.ToHashSet();
-        ImmutableArray<CountedMember> pending = [.. newer.Where(member => !updatedPeople.Contains(member.Person)), .. spans];
+        ImmutableArray<CountedMember> pending =
+        [
+            .. newer.Where(member => !updatedPeople.Contains(member.Person)),
+            .. spans,
+        ];
         var allChanged = changed.Union(updatedPeople);
         return allChanged.Count <= MaxPendingChanges
             ? new(settled, allChanged, pending)

@@ -11,7 +11,8 @@ public static class Elsa2
     );
 
     /// <summary>Elsa 2 lists the activities at the top of the file. Elsa 3 has them in a root.</summary>
-    public static bool IsElsa2File(WorkflowDocument document) => HasProperty(document, "activities") && !HasProperty(document, "root");
+    public static bool IsElsa2File(WorkflowDocument document) =>
+        HasProperty(document, "activities") && !HasProperty(document, "root");
 
     private static bool HasProperty(WorkflowDocument document, string name) =>
         document.Json.Any(property => property.Key.Equals(name, StringComparison.OrdinalIgnoreCase));

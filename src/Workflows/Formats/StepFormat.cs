@@ -30,7 +30,10 @@ internal static class StepFormat
     public static ValueShape ClassLetter => OneOf("A", "B", "C");
 
     public static ObjectShape AMail =>
-        Closed(new("subject", LocalizedText, "With merge fields: {case.number}."), new("text", LocalizedText, "With merge fields."));
+        Closed(
+            new("subject", LocalizedText, "With merge fields: {case.number}."),
+            new("text", LocalizedText, "With merge fields.")
+        );
 
     public static ListShape Sequels =>
         ListOf(

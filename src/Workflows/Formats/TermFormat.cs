@@ -131,5 +131,6 @@ internal static class TermFormat
     private static Variant Operator(string name, Shape operand, string description, params Property[] options) =>
         new(name, CaseSensitive([new(name, operand, description), .. options]), description);
 
-    private static ObjectShape CaseSensitive(ImmutableArray<Property> properties) => new(properties) { IsCaseSensitive = true };
+    private static ObjectShape CaseSensitive(ImmutableArray<Property> properties) =>
+        new(properties) { IsCaseSensitive = true };
 }

@@ -72,7 +72,9 @@ public static class UnknownProperties
         {
             var suggestion = NearestName.Find(name, Candidates(source, shape), isStrict: shape.IsOpen);
             var wouldDisclose =
-                suggestion is not null && ConfidentialityProperties.Contains(suggestion) && source[suggestion].IsNothing;
+                suggestion is not null
+                && ConfidentialityProperties.Contains(suggestion)
+                && source[suggestion].IsNothing;
             if (suggestion is not null || !shape.IsOpen)
                 yield return new(
                     value.Path,
@@ -88,7 +90,9 @@ public static class UnknownProperties
     /// <summary>A name is rarely a misspelling of a property that the object already has. In an open object it never counts as one.</summary>
     private static IEnumerable<string> Candidates(Source source, ObjectShape shape)
     {
-        var namesByPresence = shape.Properties.Select(property => property.Name).ToLookup(name => !source[name].IsNothing);
+        var namesByPresence = shape
+            .Properties.Select(property => property.Name)
+            .ToLookup(name => !source[name].IsNothing);
         return shape.IsOpen ? namesByPresence[false] : namesByPresence[false].Concat(namesByPresence[true]);
     }
 

@@ -69,12 +69,16 @@ public sealed class GuardedOverrides(
     private bool TemplatePrintsSecret(OverrideEntry entry)
     {
         var texts = TemplateTexts.On(after.Shipped, after.Layer, entry.From);
-        Definition[] workflowsUsingTemplate = [.. TemplateKind.UsesOf(entry.Key, texts, workflows).Select(use => use.Definition)];
+        Definition[] workflowsUsingTemplate =
+        [
+            .. TemplateKind.UsesOf(entry.Key, texts, workflows).Select(use => use.Definition),
+        ];
         // a template that no workflow uses yet may later be used by any workflow
         var secrets = SecretsOf(workflowsUsingTemplate.Length > 0 ? workflowsUsingTemplate : workflows);
         var textsBefore = TemplateTexts.On(before.Shipped, before.Layer, entry.From);
         var newMergeFields = MergeFieldsOf(texts[entry.Key]).Except(MergeFieldsOf(textsBefore[entry.Key]));
-        return workflowsUsingTemplate.Any(definition => definition.Class.IsNeedToKnow()) || newMergeFields.Any(secrets.AppearIn);
+        return workflowsUsingTemplate.Any(definition => definition.Class.IsNeedToKnow())
+            || newMergeFields.Any(secrets.AppearIn);
     }
 
     /// <summary>The text between the braces of a template.</summary>

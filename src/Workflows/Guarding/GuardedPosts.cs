@@ -51,7 +51,11 @@ public sealed class GuardedPosts
     public bool Oversees(string role) => CanApprove(role) || roles.IsInspection(role);
 
     /// <summary>The guarded posts that are new after a change, or that last longer.</summary>
-    public IEnumerable<Position> FindGainedPosts(OrganisationDirectory before, OrganisationDirectory after, DateOnly today)
+    public IEnumerable<Position> FindGainedPosts(
+        OrganisationDirectory before,
+        OrganisationDirectory after,
+        DateOnly today
+    )
     {
         var lastDays = before.AllPosts.ToDictionary(post => post.Id, LastDay);
         return after

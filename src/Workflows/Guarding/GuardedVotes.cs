@@ -43,7 +43,9 @@ public static class GuardedVotes
             .ToDefinition()
             .Nodes.Values.Where(step => step is Election or HumanStep { Voters: not null });
         return votes.Any(vote =>
-            CountingProperties.Any(name => !JsonNode.DeepEquals(StepOf(before, vote.Id)?[name], StepOf(after, vote.Id)?[name]))
+            CountingProperties.Any(name =>
+                !JsonNode.DeepEquals(StepOf(before, vote.Id)?[name], StepOf(after, vote.Id)?[name])
+            )
         );
     }
 

@@ -13,7 +13,15 @@ public static class GuardedWorkflows
     private const string PostGivenEffect = "post-given";
 
     /// <summary>These properties of a step cannot change who reads it.</summary>
-    private static readonly string[] HarmlessProperties = ["id", "nodeId", "name", "version", "metadata", "customProperties"];
+    private static readonly string[] HarmlessProperties =
+    [
+        "id",
+        "nodeId",
+        "name",
+        "version",
+        "metadata",
+        "customProperties",
+    ];
 
     /// <param name="published">every version of the procedure that was ever published; its cases keep their secrets</param>
     /// <param name="before">the version in force; null for a new procedure</param>

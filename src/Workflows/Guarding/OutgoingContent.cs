@@ -82,7 +82,8 @@ public static class OutgoingContent
         return along.Count == 0 ? [] : [.. along, .. inside.SelectMany(WithNestedFields)];
     }
 
-    private static IEnumerable<Field> WithNestedFields(Field field) => field.Fields.SelectMany(WithNestedFields).Prepend(field);
+    private static IEnumerable<Field> WithNestedFields(Field field) =>
+        field.Fields.SelectMany(WithNestedFields).Prepend(field);
 
     /// <summary>
     /// Whether a secret step, outcome or condition leads here with no ordinary human step in between.
@@ -101,5 +102,7 @@ public static class OutgoingContent
 
     private static bool ReadsSecret(Definition definition, Node node) =>
         node is not ISendingStep
-        && new SecretNames([definition]).AppearIn(node.AllUses.OfType<ReferenceUse>().SelectMany(use => use.References));
+        && new SecretNames([definition]).AppearIn(
+            node.AllUses.OfType<ReferenceUse>().SelectMany(use => use.References)
+        );
 }

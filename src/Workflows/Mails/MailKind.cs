@@ -83,7 +83,12 @@ public sealed class MailKind : OverrideKind
         return filled;
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
+    public override OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    )
     {
         var mail = context.Shipped.Mails[key];
         var errors = ImmutableArray.CreateBuilder<FieldError>();

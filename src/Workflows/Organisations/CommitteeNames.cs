@@ -8,7 +8,8 @@ public static class CommitteeNames
 
     /// <summary>"Đảng bộ xã Mẫu" → "Đảng ủy xã Mẫu", "Đảng bộ tỉnh Mẫu" → "Tỉnh ủy Mẫu"; a cell issues in its own name.</summary>
     public static string GetName(string organisation) =>
-        organisation.StartsWith(ProvincePrefix, StringComparison.Ordinal) ? $"Tỉnh ủy {organisation[ProvincePrefix.Length..]}"
+        organisation.StartsWith(ProvincePrefix, StringComparison.Ordinal)
+            ? $"Tỉnh ủy {organisation[ProvincePrefix.Length..]}"
         : organisation.StartsWith(OrganisationPrefix, StringComparison.Ordinal)
             ? $"Đảng ủy {organisation[OrganisationPrefix.Length..]}"
         : organisation;
@@ -20,7 +21,9 @@ public static class CommitteeNames
     /// <param name="knownAt">the names of this moment are used, and later changes are ignored</param>
     public static string PlaceOf(OrganisationId unit, OrganisationDirectory tree, DateOnly on, Instant knownAt)
     {
-        var underProvince = tree.Get(tree.AncestorsAt(unit, on).Prepend(unit).LastOrDefault(up => up != tree.Root, tree.Root))
+        var underProvince = tree.Get(
+                tree.AncestorsAt(unit, on).Prepend(unit).LastOrDefault(up => up != tree.Root, tree.Root)
+            )
             .WithNameAt(knownAt);
         if ((tree.Get(unit).WithNameAt(knownAt).Place ?? underProvince.Place) is { } enteredPlace)
             return enteredPlace;

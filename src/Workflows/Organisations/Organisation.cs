@@ -61,7 +61,8 @@ public sealed record Organisation(
 
     private IEnumerable<Dated<string>> FormerKinds => Flags.Where(IsFormerKind);
 
-    private static bool IsFormerKind(Dated<string> flag) => flag.Value.StartsWith(FormerKindPrefix, StringComparison.Ordinal);
+    private static bool IsFormerKind(Dated<string> flag) =>
+        flag.Value.StartsWith(FormerKindPrefix, StringComparison.Ordinal);
 
     internal string TypeAt(DateOnly on) => Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
 

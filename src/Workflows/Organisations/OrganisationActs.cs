@@ -90,7 +90,11 @@ public static partial class OrganisationActs
         var sibling = neighbours.LastOrDefault(organisation => organisation.Types.RowAt(on)?.Value == type)
             ?? neighbours.LastOrDefault();
         var stem = sibling?.Code[..sibling.Code.LastIndexOf('.')]
-            ?? (type == OrganisationTypes.Cell && parentCode.Count(letter => letter == '.') == 2 ? parentCode + ".000" : parentCode);
+            ?? (
+                type == OrganisationTypes.Cell && parentCode.Count(letter => letter == '.') == 2
+                    ? parentCode + ".000"
+                    : parentCode
+            );
         var usedCodes = directory.All.Select(organisation => organisation.Code).ToHashSet(StringComparer.Ordinal);
         for (var number = 1; ; number++)
             if (
@@ -124,7 +128,11 @@ public static partial class OrganisationActs
                 profile.NameEn,
                 Dated.Since<OrganisationId?>(founding.Parent, founding.From),
                 Dated.Since(profile.Type, founding.From),
-                [.. OrganisationProfile.SplitFlags(profile.Flags).Select(flag => new Dated<string>(flag, founding.From))],
+                [
+                    .. OrganisationProfile
+                        .SplitFlags(profile.Flags)
+                        .Select(flag => new Dated<string>(flag, founding.From)),
+                ],
                 profile.Area,
                 founding.From
             )
@@ -188,7 +196,12 @@ public static partial class OrganisationActs
             types = SetDated(organisation.Types, wanted.Type, edit.From, facts.Today, errors);
         }
         if (fields.Any(field => field.Id == "flags"))
-            flags = UpdateFlags(organisation.Flags, OrganisationProfile.SplitFlags(wanted.Flags), edit.From, organisation.Founded);
+            flags = UpdateFlags(
+                organisation.Flags,
+                OrganisationProfile.SplitFlags(wanted.Flags),
+                edit.From,
+                organisation.Founded
+            );
         if (edit.From is { } day && fields.Any(field => field.Id == "kind"))
         {
             if (day < organisation.KindSince)
@@ -210,7 +223,13 @@ public static partial class OrganisationActs
                     new(facts.Now, organisation.Name, organisation.NameEn, organisation.Place)
                 ),
             };
-        return new(null, [after], [], null, Changes.Join(fields.Select(field => field.DescribeChange(edit.Seen, wanted))));
+        return new(
+            null,
+            [after],
+            [],
+            null,
+            Changes.Join(fields.Select(field => field.DescribeChange(edit.Seen, wanted)))
+        );
     }
 
     private static OrganisationDecision Move(MoveOrganisation move, Organisation organisation, OrganisationFacts facts)

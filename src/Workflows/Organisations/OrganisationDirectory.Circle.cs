@@ -19,7 +19,10 @@ public sealed partial class OrganisationDirectory
             .. Roles.StandInChainOf(role).Prepend(role).Select(next => (organisation, next)),
             .. AncestorsAt(organisation, on)
                 .SelectMany(place =>
-                    Roles.StandInChainOf(Roles.MatchingPostAbove(role)).Prepend(Roles.MatchingPostAbove(role)).Select(next => (place, next))
+                    Roles
+                        .StandInChainOf(Roles.MatchingPostAbove(role))
+                        .Prepend(Roles.MatchingPostAbove(role))
+                        .Select(next => (place, next))
                 ),
         ];
         PersonId? absentHolder = null;

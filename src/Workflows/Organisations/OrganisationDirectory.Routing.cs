@@ -128,7 +128,8 @@ public sealed partial class OrganisationDirectory
             : officers;
         return
         [
-            .. fallbackRoles.Append(restricted ? Roles.CommitteeSecretary : Roles.Administrator)
+            .. fallbackRoles
+                .Append(restricted ? Roles.CommitteeSecretary : Roles.Administrator)
                 .SelectMany(role => PostAt(Root, role, on))
                 .Where(post => excluding?.Contains(post.Person) != true)
                 .Take(1)
@@ -167,7 +168,9 @@ public sealed partial class OrganisationDirectory
             }
             if (!IsAbsent(post.Person, on))
             {
-                present.Add(new Holder(post.Person, post.Name, role, organisation, AssignmentReasonOf(wantedRole, role)));
+                present.Add(
+                    new Holder(post.Person, post.Name, role, organisation, AssignmentReasonOf(wantedRole, role))
+                );
                 continue;
             }
             absentHolder ??= post.Person;

@@ -301,7 +301,9 @@ public sealed partial class OrganisationDirectory
         var changedPostIds = change.Posts.Select(post => post.Id).ToHashSet();
         return new(
             Version,
-            organisations.Values.Where(organisation => !changedOrganisationIds.Contains(organisation.Id)).Concat(change.Organisations),
+            organisations
+                .Values.Where(organisation => !changedOrganisationIds.Contains(organisation.Id))
+                .Concat(change.Organisations),
             AllPosts.Where(post => !changedPostIds.Contains(post.Id)).Concat(change.Posts),
             AllAbsences,
             AllSeats.Where(seat => !changedSeatKeys.Contains(SeatKey(seat))).Concat(change.Seats),

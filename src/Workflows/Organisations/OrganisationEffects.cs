@@ -11,7 +11,9 @@ public abstract record OrganisationEffect : TreeEffect
     private protected abstract OrganisationAct CreateAct(TreeContext context);
 
     public override Text? FindRefusal(TreeContext context) =>
-        OrganisationActs.Decide(CreateAct(context), CreateFacts(context)).Refusal is { } refusal ? SentenceOf(refusal) : null;
+        OrganisationActs.Decide(CreateAct(context), CreateFacts(context)).Refusal is { } refusal
+            ? SentenceOf(refusal)
+            : null;
 
     public override TreeChange ComputeChange(TreeContext context) =>
         TreeChange.From(OrganisationActs.Decide(CreateAct(context), CreateFacts(context)));
@@ -76,7 +78,12 @@ public sealed record OrganisationChanged(
         return TreeChange.From(
             OrganisationActs.Decide(
                 new MoveOrganisation(Place, parent, From),
-                CreateFacts(context with { Directory = context.Directory.Replacing(changed.Organisations, changed.Posts) })
+                CreateFacts(
+                    context with
+                    {
+                        Directory = context.Directory.Replacing(changed.Organisations, changed.Posts),
+                    }
+                )
             )
         );
     }

@@ -128,8 +128,10 @@ public sealed record OrganisationProperty(
         ),
     ];
 
-    public static ImmutableArray<OrganisationProperty> DifferingProperties(OrganisationProfile one, OrganisationProfile other) =>
-        [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
+    public static ImmutableArray<OrganisationProperty> DifferingProperties(
+        OrganisationProfile one,
+        OrganisationProfile other
+    ) => [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
 
     /// <summary>The value in words; empty when there is none.</summary>
     public Text Print(OrganisationProfile profile) =>
@@ -143,7 +145,10 @@ public sealed record OrganisationProperty(
                 "kind" => OrganisationKinds.LabelOf(word),
                 "area" => OrganisationAreas.LabelOf(word),
                 "flags" => new(
-                    string.Join(", ", OrganisationProfile.SplitFlags(word).Select(flag => OrganisationFlags.NameOf(flag))),
+                    string.Join(
+                        ", ",
+                        OrganisationProfile.SplitFlags(word).Select(flag => OrganisationFlags.NameOf(flag))
+                    ),
                     string.Join(
                         ", ",
                         OrganisationProfile.SplitFlags(word).Select(flag => OrganisationFlags.LabelOf(flag).En)

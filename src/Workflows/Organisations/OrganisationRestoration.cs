@@ -23,7 +23,9 @@ internal static class OrganisationRestoration
             .AllPosts.Where(post => post.Organisation == ended.Id && post.To == lastDay)
             .ToArray();
         var reopened = endedPosts.Select(post => MemberPosts.Reopen(post, RestoredHistoryOf(post.Person)));
-        var cancelledAtSuccessor = directory.AllPosts.Where(WasKeptAtSuccessor).Select(post => post.EndedBefore(post.From));
+        var cancelledAtSuccessor = directory
+            .AllPosts.Where(WasKeptAtSuccessor)
+            .Select(post => post.EndedBefore(post.From));
         return new(
             null,
             [ended with { Dissolved = null, Successor = null }, .. children],

@@ -234,7 +234,11 @@ public sealed record MemberRecordMade(
     public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(record.IsMember, record, "lập phiếu đảng viên");
 
-    private protected override MemberRecord ApplyUnchecked(MemberRecord record) => record with { MemberNumber = MemberNumber };
+    private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
+        record with
+        {
+            MemberNumber = MemberNumber,
+        };
 }
 
 /// <summary>Recognised: a full member as of the day probation ended, with the right to vote from the day the decision was signed.</summary>
@@ -307,7 +311,8 @@ public sealed record MovedToCell([property: JsonRequired] OrganisationId Cell, [
     public override string? FindRefusal(MemberRecord record) =>
         RefuseUnless(!MemberStates.HasEnded(record.State), record, "chuyển sinh hoạt");
 
-    private protected override bool AppliesToLaterPeriod(MemberRecord later, MemberRecord before) => later.Cell == before.Cell;
+    private protected override bool AppliesToLaterPeriod(MemberRecord later, MemberRecord before) =>
+        later.Cell == before.Cell;
 
     private protected override MemberRecord ApplyUnchecked(MemberRecord record) =>
         record with

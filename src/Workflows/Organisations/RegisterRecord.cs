@@ -107,7 +107,13 @@ public static class RecordKinds
         new(
             Award,
             new("Khen thưởng", "Award"),
-            [Year, ("kind", "text", new("Loại", "Type")), ("form", "text", new("Hình thức", "Form")), DecisionNumber, DecisionDate]
+            [
+                Year,
+                ("kind", "text", new("Loại", "Type")),
+                ("form", "text", new("Hình thức", "Form")),
+                DecisionNumber,
+                DecisionDate,
+            ]
         ),
         new(
             Congress,

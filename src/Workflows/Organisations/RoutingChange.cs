@@ -61,7 +61,8 @@ internal sealed class RoutingComparison(
     DateOnly then
 )
 {
-    public ImmutableArray<RoutingChange> FindChanges() => [.. FindPlaceChanges(), .. FindPostChanges(), .. FindPresenceChanges(), .. FindRenames()];
+    public ImmutableArray<RoutingChange> FindChanges() =>
+        [.. FindPlaceChanges(), .. FindPostChanges(), .. FindPresenceChanges(), .. FindRenames()];
 
     private IEnumerable<RoutingChange> FindRenames() =>
         from organisation in after.All
@@ -181,7 +182,10 @@ internal sealed class RoutingComparison(
                 .DistinctBy(holder => holder.Person)
         )
             yield return holder.OnPaper
-                ? new($"Đồng chí {NameOf(holder.Person)} không dùng máy.", $"{NameOf(holder.Person)} now works on paper.")
+                ? new(
+                    $"Đồng chí {NameOf(holder.Person)} không dùng máy.",
+                    $"{NameOf(holder.Person)} now works on paper."
+                )
                 : new(
                     $"Đồng chí {NameOf(holder.Person)} nay dùng máy.",
                     $"{NameOf(holder.Person)} no longer works on paper."

@@ -38,7 +38,8 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
             .Order()
             .ToArray();
         var result = new List<(ContentPeriod Source, ContentPeriod Shown)>();
-        var periodsByEntryNumber = entries.Where(entry => entry.Content is not null)
+        var periodsByEntryNumber = entries
+            .Where(entry => entry.Content is not null)
             .ToDictionary(
                 entry => entry.Number,
                 entry => new ContentPeriod(entry.From, entry.To, entry.Content!.Value)
@@ -65,7 +66,8 @@ public sealed record ContentPeriod(DateOnly? From, DateOnly? To, JsonElement Con
         return [.. result.Select(period => period.Shown)];
 
         ContentPeriod? FindPeriodOn(DateOnly day) =>
-            entries.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? periodsByEntryNumber[entry.Number]
+            entries.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry
+                ? periodsByEntryNumber[entry.Number]
             : shipped.LastOrDefault(candidate => !(day < candidate.From)) is { } period && period.Covers(day) ? period
             : null;
     }

@@ -45,7 +45,8 @@ public sealed record OverridableItem(
             : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(period => ToJson(period))]));
 
     /// <summary>Checks whether the shipped content has changed since the office entered its override. English wording does not count.</summary>
-    public bool HasShippedChangedSinceOverride(DateOnly today) => FindActiveOverride(today) is { } entry && !AreEqual(entry.Over, ShippedAsJson);
+    public bool HasShippedChangedSinceOverride(DateOnly today) =>
+        FindActiveOverride(today) is { } entry && !AreEqual(entry.Over, ShippedAsJson);
 
     /// <summary>Returns the shipped content as it was when the override was entered.</summary>
     public static ImmutableArray<ContentPeriod> ReadShippedAtEntry(OverrideEntry entry) =>
@@ -99,7 +100,12 @@ public sealed record OverridableItem(
 
     /// <summary>Returns the item, or null if it is neither shipped nor entered by the office.</summary>
     public static OverridableItem? Find(OverrideKind kind, string key, Shipped shipped, OverrideSet overrides) =>
-        new OverridableItem(kind, key, shipped.Read(kind).GetValueOrDefault(key, []), overrides.CurrentEntriesOf(kind.Id, key))
+        new OverridableItem(
+            kind,
+            key,
+            shipped.Read(kind).GetValueOrDefault(key, []),
+            overrides.CurrentEntriesOf(kind.Id, key)
+        )
             is { Laid.IsEmpty: false } item
             ? item
             : null;

@@ -70,7 +70,12 @@ public abstract class OverrideKind
     /// <summary>
     /// Converts the form's input to content. Types and required fields are already checked. Inconsistent input gives an error at its field.
     /// </summary>
-    public abstract OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context);
+    public abstract OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    );
 
     /// <summary>The key of a new item, from what was typed.</summary>
     public virtual string KeyOf(JsonElement typed) =>

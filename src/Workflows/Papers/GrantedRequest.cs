@@ -38,7 +38,11 @@ internal static class GrantedRequest
 
         // After a return, the values of a step count as granted only if the case has passed that step again.
         string FormMarkup(HumanStep step, IEnumerable<Field> fields) =>
-            Block("unless", $"{step.Id}.{PaperWords.LapsedFlag}", string.Concat(fields.Select(field => FieldMarkup(step, field))));
+            Block(
+                "unless",
+                $"{step.Id}.{PaperWords.LapsedFlag}",
+                string.Concat(fields.Select(field => FieldMarkup(step, field)))
+            );
 
         string FieldMarkup(HumanStep step, Field field)
         {
@@ -62,5 +66,7 @@ internal static class GrantedRequest
         $"<p>- {PaperWording.Escape(label)}: <span class=\"words\">{PaperTables.HandlebarsTag(path)}</span></p>";
 
     private static string Block(string kind, string path, string content) =>
-        content.Length == 0 ? "" : PaperTables.HandlebarsTag($"#{kind} {path}") + content + PaperTables.HandlebarsTag($"/{kind}");
+        content.Length == 0
+            ? ""
+            : PaperTables.HandlebarsTag($"#{kind} {path}") + content + PaperTables.HandlebarsTag($"/{kind}");
 }

@@ -106,7 +106,12 @@ public sealed class PaperFields
     private ImmutableArray<Field> FormOf(string step) => Checks.NamedField.FormOf(definition, step);
 
     /// <summary>Lists the fields of a step's form and result. Fields with the same label are distinguished by the part they are typed in.</summary>
-    private IEnumerable<PaperField> ListForFormAndStep(string prefix, ImmutableArray<Field> form, HumanStep? step, Text group)
+    private IEnumerable<PaperField> ListForFormAndStep(
+        string prefix,
+        ImmutableArray<Field> form,
+        HumanStep? step,
+        Text group
+    )
     {
         PaperField[] all = [.. ListForForm(prefix, form, group), .. ListForStep(prefix, step, group)];
         var ambiguous = all.GroupBy(field => field.Label.Vi)
@@ -115,7 +120,8 @@ public sealed class PaperFields
             .ToHashSet();
         return all.Select(field =>
             ambiguous.Contains(field)
-            && step?.Parts.FirstOrDefault(part => part.Fields.Any(partField => field.Path == prefix + partField.Id)) is { } part
+            && step?.Parts.FirstOrDefault(part => part.Fields.Any(partField => field.Path == prefix + partField.Id))
+                is { } part
                 ? field with
                 {
                     Label = new(
@@ -175,7 +181,10 @@ public sealed class PaperFields
     private IEnumerable<PaperField> ListForRepeat(string path, Field field, Text group)
     {
         var tableLabel = NestedLabel(field.Label, new("in thành bảng", "as a table"));
-        yield return new(path + PaperWords.AsTableSuffix, tableLabel, group) { Table = PaperTables.MarkupOf(path, field) };
+        yield return new(path + PaperWords.AsTableSuffix, tableLabel, group)
+        {
+            Table = PaperTables.MarkupOf(path, field),
+        };
         var rows = new PaperField(path, field.Label, group) { Columns = [.. ListForForm("", field.Fields, group)] };
         yield return rows;
         if (field.Fields.Any(column => column.Type == FieldType.Member))
@@ -226,7 +235,10 @@ public sealed class PaperFields
             Columns = [new(Scores.Grade, grade, group), new("why", new("Lý do", "Reason"), group)],
         };
         foreach (var band in bands?.Bands ?? [])
-            yield return Flag($"{Scores.BarredPath}.{band.Id}", new($"không được xếp {band.Vi}", $"not eligible: {band.En}"));
+            yield return Flag(
+                $"{Scores.BarredPath}.{band.Id}",
+                new($"không được xếp {band.Vi}", $"not eligible: {band.En}")
+            );
 
         PaperField Part(string name, Text label) => new($"{path}.{name}", NestedLabel(field.Label, label), group);
         PaperField Flag(string name, Text label) => Part(name, label) with { IsAsked = true };

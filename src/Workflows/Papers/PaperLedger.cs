@@ -23,7 +23,12 @@ public sealed record BookedNumber(
 /// </summary>
 /// <param name="lastNumberBeforeSystem">the last number that was used before this program took over the book; 0 if none</param>
 /// <param name="closedOn">the day on which the book was closed to new entries</param>
-public sealed class PaperLedger(PaperBook book, int lastNumberBeforeSystem, DateOnly? closedOn, ImmutableArray<BookedNumber> numbers)
+public sealed class PaperLedger(
+    PaperBook book,
+    int lastNumberBeforeSystem,
+    DateOnly? closedOn,
+    ImmutableArray<BookedNumber> numbers
+)
 {
     /// <summary>A number that is more than this far ahead is usually a typing mistake.</summary>
     private const int FarAhead = 20;
@@ -55,7 +60,11 @@ public sealed class PaperLedger(PaperBook book, int lastNumberBeforeSystem, Date
             .Where(booked => booked.State != PaperState.Held || booked.HeldUntil >= today)
             .Select(booked => booked.Serial)
             .ToHashSet();
-        return NumberRange.FromSerials(Enumerable.Range(lastNumberBeforeSystem + 1, Last - lastNumberBeforeSystem).Where(serial => !known.Contains(serial)));
+        return NumberRange.FromSerials(
+            Enumerable
+                .Range(lastNumberBeforeSystem + 1, Last - lastNumberBeforeSystem)
+                .Where(serial => !known.Contains(serial))
+        );
     }
 
     public BookedNumber? Find(BookNumber number) =>
@@ -165,7 +174,9 @@ public sealed class PaperLedger(PaperBook book, int lastNumberBeforeSystem, Date
             }
         )
             if (
-                NumberRange.FromSerials(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
+                NumberRange.FromSerials(
+                    ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)
+                ) is
                 { IsEmpty: false } ranges
             )
                 (vi, en) = (

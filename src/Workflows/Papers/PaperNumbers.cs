@@ -4,7 +4,8 @@ namespace Procedures.Papers;
 public static class PaperNumbers
 {
     /// <summary>Whether both are the same number of a series.</summary>
-    public static bool AreSame(string one, string other, string series) => Normalize(one, series) == Normalize(other, series);
+    public static bool AreSame(string one, string other, string series) =>
+        Normalize(one, series) == Normalize(other, series);
 
     /// <summary>The digits with which a number begins; 0 where there are none.</summary>
     public static int SerialOf(string number)

@@ -57,7 +57,8 @@ public static class PaperSeries
         IsOfOrganisation(series) || IsOfBoard(series) || IsOfCommission(series);
 
     /// <summary>Returns the series as it is when the inspection commission acts for its committee.</summary>
-    public static string ToCommissionSeries(string series) => IsOfOrganisation(series) ? WithSymbol(series, Commission) : series;
+    public static string ToCommissionSeries(string series) =>
+        IsOfOrganisation(series) ? WithSymbol(series, Commission) : series;
 
     /// <summary>Returns the series in which an organisation issues a paper on a day. A cell has no organs, so all its papers are its own.</summary>
     public static string Resolve(string workflowSeries, OrganisationId issuer, OrganisationDirectory tree, DateOnly on)

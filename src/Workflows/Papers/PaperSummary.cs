@@ -27,7 +27,9 @@ public sealed partial record PaperSummary(
                 .Select(line => ToPlainText(line.Groups["words"].Value).TrimStart('-', ' ').TrimEnd(';', '.', ' '))
                 .Where(line => line.Length > 0 && !line.EndsWith(':')),
         ];
-        var filingLine = recipientLines.LastOrDefault(line => line.StartsWith(FilingPrefix, StringComparison.OrdinalIgnoreCase));
+        var filingLine = recipientLines.LastOrDefault(line =>
+            line.StartsWith(FilingPrefix, StringComparison.OrdinalIgnoreCase)
+        );
         return new(
             TextOf(Title().Match(html)),
             TextOf(Subject().Match(html)),

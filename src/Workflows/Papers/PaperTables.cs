@@ -20,7 +20,8 @@ internal static class PaperTables
         var cells = string.Concat(columns.Select(column => $"<td>{IfGiven(column.Id)}</td>"));
         var totals = string.Concat(columns.Select(column => $"<td>{TotalOf(column)}</td>"));
         var totalRow = columns.Any(column => column.HasTotal) ? $"<tr><td><strong>Cộng</strong></td>{totals}</tr>" : "";
-        var rows = HandlebarsTag($"#each {path}") + $"<tr><td>{HandlebarsTag("no")}</td>{cells}</tr>" + HandlebarsTag("/each");
+        var rows =
+            HandlebarsTag($"#each {path}") + $"<tr><td>{HandlebarsTag("no")}</td>{cells}</tr>" + HandlebarsTag("/each");
         return $"<table><thead><tr><th scope=\"col\">TT</th>{titles}</tr></thead><tbody>{rows}{totalRow}</tbody></table>";
 
         string TotalOf(Field column) =>
@@ -28,7 +29,8 @@ internal static class PaperTables
     }
 
     /// <summary>An empty cell stays empty, without the dotted line of a missing value.</summary>
-    private static string IfGiven(string path) => HandlebarsTag($"#if {path}") + HandlebarsTag(path) + HandlebarsTag("/if");
+    private static string IfGiven(string path) =>
+        HandlebarsTag($"#if {path}") + HandlebarsTag(path) + HandlebarsTag("/if");
 
     public static string HandlebarsTag(string content) => "{{" + content + "}}";
 }

@@ -54,7 +54,9 @@ public sealed partial record PaperWording(string Pattern, string About, string B
         var about = $"<p class=\"about\">{ToMarkup(About)}</p>";
         var lines = LinesOf(Body);
         var grounds = Pattern == Decision ? lines.TakeWhile(line => LegalBasisLine().IsMatch(line)).ToArray() : [];
-        var recipients = string.Concat(LinesOf(Recipients).Select(line => $"<li>- {ToMarkup(TrimLeadingDash(line))}</li>"));
+        var recipients = string.Concat(
+            LinesOf(Recipients).Select(line => $"<li>- {ToMarkup(TrimLeadingDash(line))}</li>")
+        );
         string[] parts =
         [
             "{{> _head}}",
@@ -114,7 +116,9 @@ public sealed partial record PaperWording(string Pattern, string About, string B
         $"<div class=\"sign\"><p>{post}</p><p class=\"room\">(ký, ghi rõ họ tên)</p></div>";
 
     internal static string Escape(string text) =>
-        string.Concat(text.Select(character => char.IsLetterOrDigit(character) ? $"{character}" : $"&#{(int)character};"));
+        string.Concat(
+            text.Select(character => char.IsLetterOrDigit(character) ? $"{character}" : $"&#{(int)character};")
+        );
 
     private static string[] LinesOf(string text) =>
         text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

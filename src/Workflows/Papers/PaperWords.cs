@@ -89,7 +89,8 @@ public static class PaperWords
         if (rows is ["missing"])
             return MissingColumns.Contains(path);
         if (rows is ["list", ..])
-            return rows.Length == 1 && ListColumns.Contains(path) || IsKnownPath(definition, paper, sourceId, path, rows[1..]);
+            return rows.Length == 1 && ListColumns.Contains(path)
+                || IsKnownPath(definition, paper, sourceId, path, rows[1..]);
         if (!rows.IsEmpty)
         {
             if (rows[^1] is "grounds" or "quotas")

@@ -33,7 +33,8 @@ internal sealed partial class ReadableText((Definition Definition, PrintedPaper 
         return isField ? $"[{LabelOf(path.Replace("@root.", "", StringComparison.Ordinal)).Vi}]" : "";
     }
 
-    private static string ToPlainText(string html) => WebUtility.HtmlDecode(TagsAndSpaces().Replace(html, GapOf)).Trim();
+    private static string ToPlainText(string html) =>
+        WebUtility.HtmlDecode(TagsAndSpaces().Replace(html, GapOf)).Trim();
 
     private static string GapOf(Match gap) => InlineTags().IsMatch(gap.Value) ? "" : " ";
 

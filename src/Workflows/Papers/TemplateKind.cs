@@ -123,7 +123,12 @@ public sealed class TemplateKind : OverrideKind
 
     private const string SharedPartSlugPrefix = "phan-chung-";
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
+    public override OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    )
     {
         var text = NormaliseLines(Value.GetValue(typed, Html).Print());
         var faults = FindFaults(key, text, context);

@@ -4,7 +4,10 @@ using Procedures.Overrides;
 namespace Procedures.Papers;
 
 /// <summary>The templates of printed papers that are valid on one day: the shipped ones with the office's overrides. Immutable.</summary>
-public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, ImmutableDictionary<string, string> overridden)
+public sealed class TemplateTexts(
+    IReadOnlyDictionary<string, string> shipped,
+    ImmutableDictionary<string, string> overridden
+)
 {
     /// <summary>The template of a paper that has none of its own.</summary>
     public const string DefaultTemplate = "paper";

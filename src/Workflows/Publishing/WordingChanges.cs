@@ -38,7 +38,9 @@ public static class WordingChanges
 
     private static string[] ParagraphsOf(PrintedPaper paper, Definition definition, TemplateTexts templates)
     {
-        var html = paper.InlineTemplateIn(definition) ?? templates[paper.Template ?? TemplateTexts.DefaultTemplate] ?? "";
+        var html = paper.InlineTemplateIn(definition)
+            ?? templates[paper.Template ?? TemplateTexts.DefaultTemplate]
+            ?? "";
         return new ReadableText((definition, paper)).ParagraphsOf(html);
     }
 }

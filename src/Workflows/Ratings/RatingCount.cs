@@ -40,7 +40,8 @@ public static class RatingTable
         var previousYear = before.ToLookup(count => keyOf(count.Place));
         return
         [
-            .. thisYear.Select(group => group.Key)
+            .. thisYear
+                .Select(group => group.Key)
                 .Concat(previousYear.Select(group => group.Key))
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)

@@ -52,7 +52,9 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
         {
             var count = 0;
             while (
-                years.TryGetValue(last - count, out var rated) && rated.Grade == BestGrade && !(last - count <= lastAwardYear)
+                years.TryGetValue(last - count, out var rated)
+                && rated.Grade == BestGrade
+                && !(last - count <= lastAwardYear)
             )
                 count++;
             return count;

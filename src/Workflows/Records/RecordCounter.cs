@@ -28,7 +28,8 @@ public sealed class RecordCounter(
     }
 
     /// <summary>Returns the options of a choice field; empty for any other field.</summary>
-    public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.List(FindRule(kind.Field(field)?.Options));
+    public ImmutableArray<FieldOption> OptionsOf(string? field) =>
+        RuleChoices.List(FindRule(kind.Field(field)?.Options));
 
     private RecordCount Measure(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
     {
@@ -133,7 +134,9 @@ public sealed class RecordCounter(
         {
             var rule = provincial.Contains(posts.Key) ? figure.ProvinceRule ?? figure.Rule : figure.Rule;
             var due = CountOf(rule) * WholeMonthsOf([.. posts]) / 12;
-            var done = CountRecords(recordsByHolder[posts.Key.Value].DistinctBy(record => (record.Subject, record.Record.From)));
+            var done = CountRecords(
+                recordsByHolder[posts.Key.Value].DistinctBy(record => (record.Subject, record.Record.From))
+            );
             parts.Add((new Text(posts.First().Name), done with { Whole = due }));
         }
         var counted = parts.Sum(part => Math.Min(part.Count.Number, part.Count.Whole!.Value));

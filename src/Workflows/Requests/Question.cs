@@ -99,7 +99,9 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
         var names = texts.Concat(numbers.Except(texts, ignoreCase));
         return
         [
-            .. names.Select((name, index) => new QuestionColumn($"c{index + 1}", name, numbers.Contains(name, ignoreCase))),
+            .. names.Select(
+                (name, index) => new QuestionColumn($"c{index + 1}", name, numbers.Contains(name, ignoreCase))
+            ),
         ];
     }
 

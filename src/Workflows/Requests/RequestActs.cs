@@ -63,9 +63,12 @@ internal sealed class RequestActs(Run run) : RunPart(run)
         form[RequestFields.Due] = series.DueIfSentOn(Today, request.Rhythm, Calendar).ToIso();
         if (request.Scope == RequestScope.Chosen)
             form[RequestFields.Units] = new JsonArray([
-                .. ResolveCurrentUnits(request.Units).Select(unit => new JsonObject { [RequestFields.Unit] = unit.Value }),
+                .. ResolveCurrentUnits(request.Units)
+                    .Select(unit => new JsonObject { [RequestFields.Unit] = unit.Value }),
             ]);
-        Emit(new OtherOpened(waitStepId, Definition.Id, State.Organisation, State.Subject, Settled.SerializeRecord(form)));
+        Emit(
+            new OtherOpened(waitStepId, Definition.Id, State.Organisation, State.Subject, Settled.SerializeRecord(form))
+        );
     }
 
     private IEnumerable<OrganisationId> ResolveCurrentUnits(ImmutableArray<OrganisationId> chosen)

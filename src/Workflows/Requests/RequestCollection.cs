@@ -32,7 +32,9 @@ internal sealed record RequestCollection : SubCases
                         Procedure = procedure,
                         Drawn = answer,
                         For = new OrganisationsIn(
-                            opens.For is OrganisationsIn may ? new All([IsAskedCondition, may.Condition]) : IsAskedCondition
+                            opens.For is OrganisationsIn may
+                                ? new All([IsAskedCondition, may.Condition])
+                                : IsAskedCondition
                         ),
                     }
                 ),

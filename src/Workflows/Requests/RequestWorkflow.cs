@@ -68,7 +68,11 @@ public static class RequestWorkflow
         };
 
     private static RequestCollection CreateCollection(Consultation consultation, ProcedureHead head) =>
-        new(consultation, head.Id, WorkflowDocument.Parse(BuildAnswerWorkflow(consultation, head).ToJsonString()).ToDefinition());
+        new(
+            consultation,
+            head.Id,
+            WorkflowDocument.Parse(BuildAnswerWorkflow(consultation, head).ToJsonString()).ToDefinition()
+        );
 
     /// <summary>The consultation says who answers, who is reminded, and which fields follow the questions.</summary>
     private static JsonNode BuildAnswerWorkflow(Consultation consultation, ProcedureHead head)

@@ -82,7 +82,9 @@ public sealed class Regulations
             var first = replaced ?? edition;
             if (!all.Exists(generations => generations.Exists(first.IsSameAs)))
                 all.Add([first]);
-            foreach (var generations in all.Where(known => known.Exists(first.IsSameAs) || known.Exists(edition.IsSameAs)))
+            foreach (
+                var generations in all.Where(known => known.Exists(first.IsSameAs) || known.Exists(edition.IsSameAs))
+            )
             {
                 generations.RemoveAll(edition.IsSameAs);
                 generations.Insert(generations.FindLastIndex(earlier => earlier.Date <= edition.Date) + 1, edition);

@@ -44,7 +44,8 @@ internal sealed class RuleKind : OverrideKind
         return new(rule.Vi, rule.En);
     }
 
-    public override Text DescribeContent(string key, JsonElement content, OverrideContext context) => NameOf(key, content);
+    public override Text DescribeContent(string key, JsonElement content, OverrideContext context) =>
+        NameOf(key, content);
 
     public override Text? DescribeBriefly(string key, JsonElement content) =>
         RuleOverride.Read(content) is { ShortVi: { } shortVi } rule
@@ -101,7 +102,12 @@ internal sealed class RuleKind : OverrideKind
         return form;
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
+    public override OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    )
     {
         var input = new RuleFormValues(typed);
         var before = currentContent is { } content ? RuleOverride.Read(content) : null;

@@ -37,9 +37,17 @@ internal static class RuleSentence
         content is ThresholdRule or DurationRule or CountRule or FlagRule or ExtensionRule or CapRule;
 
     /// <summary>Returns the ways in which the old and new values may be written in the sentence, longest first.</summary>
-    private static IEnumerable<(string Old, string New)> ReplacementPairs(RuleContent before, RuleContent after, Language language)
+    private static IEnumerable<(string Old, string New)> ReplacementPairs(
+        RuleContent before,
+        RuleContent after,
+        Language language
+    )
     {
-        if (before is not FlagRule && RuleValue.DescribeBriefly(before) is { } old && RuleValue.DescribeBriefly(after) is { } fresh)
+        if (
+            before is not FlagRule
+            && RuleValue.DescribeBriefly(before) is { } old
+            && RuleValue.DescribeBriefly(after) is { } fresh
+        )
             yield return (old.In(language), fresh.In(language));
         switch (before, after)
         {

@@ -22,7 +22,10 @@ public sealed record UploadedEdition(Generation Edition, Generation? Replaces)
             .OrderBy(history => history.Latest.Edition.Date);
         var effective = new List<UploadedEditionHistory>();
         foreach (var history in all.Reverse())
-            if (!history.IsWithdrawn || effective.Exists(later => history.HasOrHadNumberAndDateOf(later.Latest.Replaces)))
+            if (
+                !history.IsWithdrawn
+                || effective.Exists(later => history.HasOrHadNumberAndDateOf(later.Latest.Replaces))
+            )
                 effective.Insert(0, history);
         return effective;
     }
@@ -44,5 +47,6 @@ public sealed record UploadedEditionHistory(string Key, ImmutableArray<UploadedE
     public UploadedEdition Latest => Versions[^1];
 
     /// <summary>Whether the text has this number and date, or had them before a correction.</summary>
-    public bool HasOrHadNumberAndDateOf(Generation? edition) => Versions.Any(version => version.Edition.IsSameAs(edition));
+    public bool HasOrHadNumberAndDateOf(Generation? edition) =>
+        Versions.Any(version => version.Edition.IsSameAs(edition));
 }

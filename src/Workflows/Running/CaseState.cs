@@ -519,6 +519,7 @@ public sealed record Deadline
     public int? Token { get; init; }
     public bool Statutory { get; init; }
     public string? Rule { get; init; }
+
     /// <summary>The rule id of the preset reminder schedule.</summary>
     public string? Ladder { get; init; }
 

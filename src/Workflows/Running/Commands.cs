@@ -110,7 +110,8 @@ public sealed record CompleteWorkItem(
             By = by,
         };
 
-    public override bool RefersOnlyToItemsIn(CaseState seen) => base.RefersOnlyToItemsIn(seen) && Dossier.Keys.All(seen.Dossier.ContainsKey);
+    public override bool RefersOnlyToItemsIn(CaseState seen) =>
+        base.RefersOnlyToItemsIn(seen) && Dossier.Keys.All(seen.Dossier.ContainsKey);
 }
 
 public sealed record DossierTick(string State, DateOnly? PaperDate, DateOnly? ValidUntil, string? KeptAt, string? Scan);

@@ -25,7 +25,9 @@ internal sealed class FieldPrinter(Run run, IValues values, Field printed, bool 
     public string Member(PersonId member) => run.Names.NameOf(member);
 
     public string Organisation(OrganisationId organisation) =>
-        run.Facts.Organisations.Find(organisation) is null ? "" : Localize(run.Facts.Organisations.LabelOf(organisation));
+        run.Facts.Organisations.Find(organisation) is null
+            ? ""
+            : Localize(run.Facts.Organisations.LabelOf(organisation));
 
     /// <summary>A message about a whole table leaves out its private columns.</summary>
     public string Row(JsonElement row)

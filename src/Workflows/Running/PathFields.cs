@@ -39,7 +39,9 @@ internal static class PathFields
                 PathTerm alias => FindAt(alias.Path),
                 LatestTerm { Paths: [var first, ..] } => FindAt(first),
                 ValuesTerm { Column: { } column } rows => FindAt($"{rows.Path}.{column}"),
-                ComputedTerm { Parts: [var first, ..] } and (Sum or Least or Greatest or DistinctTerm) => FindForTerm(first),
+                ComputedTerm { Parts: [var first, ..] } and (Sum or Least or Greatest or DistinctTerm) => FindForTerm(
+                    first
+                ),
                 _ => null,
             };
     }

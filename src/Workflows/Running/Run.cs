@@ -121,7 +121,10 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     internal IValues ValuesOnDayOf(HumanStep step, JsonElement data, string outcome)
     {
         var day = EventDateOf(step, data);
-        return new CaseValues(this, step.Id, data, day, [], outcome) { AssumedStart = day < Today ? (step.Id, day) : null };
+        return new CaseValues(this, step.Id, data, day, [], outcome)
+        {
+            AssumedStart = day < Today ? (step.Id, day) : null,
+        };
     }
 
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>

@@ -2,6 +2,7 @@ using Procedures.Definitions;
 using Procedures.Records;
 using Procedures.Running;
 using Procedures.Steps;
+using static Procedures.Simulation.FailureSentences;
 
 namespace Procedures.Simulation;
 
@@ -355,9 +356,6 @@ public sealed partial class ScenarioRun
                 .ToHashSet()
                 .SetEquals(mail.To.Select(to => to.Person))
         );
-
-    private static string Describe(SimulatedMail mail) =>
-        $"{mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to {string.Join(", ", mail.To.Select(to => $"{to.Name} ({to.As})"))}";
 
     private void CheckPapers(ScenarioExpectation expected)
     {

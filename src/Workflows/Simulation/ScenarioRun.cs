@@ -2,6 +2,7 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
+using static Procedures.Simulation.FailureSentences;
 
 namespace Procedures.Simulation;
 
@@ -203,7 +204,9 @@ public sealed partial class ScenarioRun
         );
 
     private void FailRefusal(string sentence, string vietnamese) =>
-        failures.Add(new(stepNumber, sentence) { Explanation = new(vietnamese, sentence), QuotesExpectedRefusal = true });
+        failures.Add(
+            new(stepNumber, sentence) { Explanation = new(vietnamese, sentence), QuotesExpectedRefusal = true }
+        );
 
     private ScenarioNames Names => new(current);
 
@@ -487,13 +490,4 @@ public sealed partial class ScenarioRun
         && int.TryParse(name[prefix.Length..], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : null;
-
-    private static string Describe(Refusal refusal)
-    {
-        static string Joined(IEnumerable<Text> sentences) => string.Join(" ", sentences.Select(text => text.Vi));
-        var errors = refusal.Errors.Select(error => $"[{error.Key}: {Joined(error.Value)}]");
-        return $"{refusal.Code}: {refusal.Sentence.Vi} {string.Join(" ", errors)}";
-    }
-
-    private static string PositionOf(Token token) => token.Fault is null ? token.Node : $"{token.Node} ({token.Fault})";
 }

@@ -129,7 +129,13 @@ public sealed class SceneTree
         var cellTypes = Always(OrganisationTypes.Cell);
         AddOrganisation(Commune, Province, "Đảng bộ xã Mẫu 01", "Mẫu 01 Commune", communeTypes);
         AddOrganisation(OtherCommune, Province, "Đảng bộ xã Mẫu 02", "Mẫu 02 Commune", communeTypes);
-        AddOrganisation(OtherGrassroots, OtherCommune, "Đảng bộ cơ sở Mẫu 02", "Mẫu 02 Grassroots Committee", grassrootsTypes);
+        AddOrganisation(
+            OtherGrassroots,
+            OtherCommune,
+            "Đảng bộ cơ sở Mẫu 02",
+            "Mẫu 02 Grassroots Committee",
+            grassrootsTypes
+        );
         AddOrganisation(OtherCommuneCell, OtherGrassroots, "Chi bộ Mẫu 02-1", "Cell 1 of Mẫu 02", cellTypes);
         AddOrganisation(Offices, Commune, "Chi bộ Văn phòng", "Office Cell", grassrootsCellTypes);
         if (IsGrassrootsCell)
@@ -194,7 +200,11 @@ public sealed class SceneTree
         {
             // The scene's other probationary members have dates far from the scenario's days, so that their own cases do not open during it.
             var person = new PersonId(800 + number);
-            var record = NewMemberRecord(person, Cell) with { JoinDate = new(2040, 1, 2), ProbationEnd = new(2041, 1, 2) };
+            var record = NewMemberRecord(person, Cell) with
+            {
+                JoinDate = new(2040, 1, 2),
+                ProbationEnd = new(2041, 1, 2),
+            };
             AddRow(record with { State = MemberStates.Probationary }, Founded);
         }
         AddPost(Official(1), Cell, Roles.CellSecretary);

@@ -120,7 +120,9 @@ public sealed partial class SimulatedProvince
         if (
             definition.Start is { Single: true, Openings.IsEmpty: true, Every: null }
             && cases.FirstOrDefault(other =>
-                other.State.Procedure == procedure && !other.State.IsClosed && IsSameSubject(other.State.Subject, subject)
+                other.State.Procedure == procedure
+                && !other.State.IsClosed
+                && IsSameSubject(other.State.Subject, subject)
             )
                 is { } open
         )
@@ -295,7 +297,10 @@ public sealed partial class SimulatedProvince
                 .Where(candidate =>
                     candidate != @case
                     && !candidate.State.IsClosed
-                    && (moved.Contains(candidate.State.Subject.Person) || dissolved.Contains(candidate.State.Organisation))
+                    && (
+                        moved.Contains(candidate.State.Subject.Person)
+                        || dissolved.Contains(candidate.State.Organisation)
+                    )
                 )
                 .ToArray()
         )

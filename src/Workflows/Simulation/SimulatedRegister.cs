@@ -132,8 +132,12 @@ public sealed class SimulatedRegister
         );
 
     /// <summary>Adds a record about a person or an organisation.</summary>
-    public void AddRecord(PersonId? person, OrganisationId? organisation, RegisterRecord record, long? replaces = null) =>
-        records.Add((person, organisation, replaces, record with { Id = records.Count + 1 }));
+    public void AddRecord(
+        PersonId? person,
+        OrganisationId? organisation,
+        RegisterRecord record,
+        long? replaces = null
+    ) => records.Add((person, organisation, replaces, record with { Id = records.Count + 1 }));
 
     internal void Apply(PersonId person, MemberEffect effect, Instant at, string cause)
     {

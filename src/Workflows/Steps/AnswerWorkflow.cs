@@ -10,7 +10,13 @@ public sealed record ProcedureHead(string Id, string VersionId, int Version, str
     public const char StepSeparator = '~';
 
     public ProcedureHead ForStep(string step) =>
-        new($"{Id}{StepSeparator}{step}", $"{VersionId}{StepSeparator}{step}", Version, $"{Prefix}{StepSeparator}", Class);
+        new(
+            $"{Id}{StepSeparator}{step}",
+            $"{VersionId}{StepSeparator}{step}",
+            Version,
+            $"{Prefix}{StepSeparator}",
+            Class
+        );
 }
 
 /// <summary>The settings of the answer that a step asks for.</summary>
@@ -133,7 +139,8 @@ internal static class AnswerWorkflow
         return procedure;
     }
 
-    internal static JsonNode RespondentsOf(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
+    internal static JsonNode RespondentsOf(AskedAnswer settings) =>
+        settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
 
     private static JsonArray Activities(AskedAnswer settings)
     {
@@ -340,7 +347,8 @@ internal static class AnswerWorkflow
                 Connection(SwitchNode, "Default", Silent),
             ];
 
-    private static IEnumerable<string> AnswerIds(AskedAnswer settings) => settings.Answers.OfType<JsonObject>().Select(Id);
+    private static IEnumerable<string> AnswerIds(AskedAnswer settings) =>
+        settings.Answers.OfType<JsonObject>().Select(Id);
 
     private static string Id(JsonObject item) => Text(item, "id") ?? "";
 

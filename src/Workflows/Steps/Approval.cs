@@ -39,7 +39,11 @@ internal static class ApprovalKind
             "An approver decides, or returns the case to an earlier step with a reason."
         ),
         (activity, id, label) =>
-            StepReader.ReadHumanStep(activity, new Approval(id, label) { Quota = Quota.Read(activity["quota"].Input) }, Kind!)
+            StepReader.ReadHumanStep(
+                activity,
+                new Approval(id, label) { Quota = Quota.Read(activity["quota"].Input) },
+                Kind!
+            )
     )
     {
         Icon = "stamp",

@@ -137,7 +137,8 @@ public sealed record OutcomeCheck(
     /// The condition as the engine applies it. If the limit for the field is empty, the check passes. Otherwise no
     /// entry could pass it.
     /// </summary>
-    internal Condition EffectiveCondition => Limit is null ? That : new Any([That, new Compare(Limit, Operator.IsEmpty, null)]);
+    internal Condition EffectiveCondition =>
+        Limit is null ? That : new Any([That, new Compare(Limit, Operator.IsEmpty, null)]);
 
     private Term? Limit =>
         That is Compare { Field: PathTerm limited } compare

@@ -145,11 +145,16 @@ public sealed record IssuedDocument(
         {
             var day = DateOf(row) ?? context.On;
             var book = BookOf(context, day);
-            var before = lastSerialByBook.TryGetValue(book, out var given) ? given : NextSerialIn(context, book, day) - 1;
+            var before = lastSerialByBook.TryGetValue(book, out var given)
+                ? given
+                : NextSerialIn(context, book, day) - 1;
             var paper = HasNumber(row)
                 ? row
                 : WithField(row, field, JsonValue.Create(PaperNumbers.Format(before + 1, book.Series)));
-            lastSerialByBook[book] = Math.Max(before, Value.TextAt(paper, field) is { } number ? PaperNumbers.SerialOf(number) : 0);
+            lastSerialByBook[book] = Math.Max(
+                before,
+                Value.TextAt(paper, field) is { } number ? PaperNumbers.SerialOf(number) : 0
+            );
             numbered.Add(JsonNode.Parse(paper.GetRawText()));
         }
         return WithField(data, rows, numbered);

@@ -39,6 +39,7 @@ public sealed record Outcome(string Id, Text Label)
 
     /// <summary>The message for somebody who chooses the outcome while it is not offered.</summary>
     public Text? Otherwise { get; init; }
+
     /// <summary>Codes of the papers and dossier lines that are no longer valid after this outcome.</summary>
     public ImmutableArray<string> Lapse { get; init; } = [];
 
@@ -46,6 +47,7 @@ public sealed record Outcome(string Id, Text Label)
     /// The outcome asks for a supplement, and the case then comes straight back. The asker's internal deadline is paused meanwhile.
     /// </summary>
     public bool Supplement { get; init; }
+
     /// <summary>The page asks for confirmation before it submits this outcome.</summary>
     public bool Final { get; init; }
 
@@ -65,8 +67,10 @@ public sealed record Outcome(string Id, Text Label)
     public Term? SuspendsUntil { get; init; }
     public Confidentiality? Class { get; init; }
     public Text? Neutral { get; init; }
+
     /// <summary>On a side path: closes the host step, whose deadline opened the path.</summary>
     public bool ClosesHost { get; init; }
+
     /// <summary>On a side path: the new due date of the host step.</summary>
     public Term? ExtendsHost { get; init; }
 

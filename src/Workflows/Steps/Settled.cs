@@ -31,5 +31,6 @@ public sealed record Settled(string? Outcome, Text? Words = null)
     public static Settled ContinueWithPart(string part, Text? words = null) => new(null, words) { Next = part };
 
     /// <summary>A record as it is stored.</summary>
-    public static JsonElement SerializeRecord<T>(T record) => JsonSerializer.SerializeToElement(record, CaseJson.Options);
+    public static JsonElement SerializeRecord<T>(T record) =>
+        JsonSerializer.SerializeToElement(record, CaseJson.Options);
 }

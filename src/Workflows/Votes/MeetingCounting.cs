@@ -82,7 +82,12 @@ public static class MeetingCounting
 
     /// <summary>Makes the meeting invalid when enough people came, but from too few of the organisations that must be represented.</summary>
     /// <param name="representedCount">the number of organisations from which somebody came</param>
-    public static MeetingCount CheckRepresentation(MeetingCount count, int representedCount, int organisationCount, Threshold share)
+    public static MeetingCount CheckRepresentation(
+        MeetingCount count,
+        int representedCount,
+        int organisationCount,
+        Threshold share
+    )
     {
         var needed = organisationCount == 0 ? 0 : share.VotesNeeded(organisationCount);
         return !count.IsValid || representedCount >= needed

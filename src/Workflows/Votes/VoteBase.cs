@@ -156,7 +156,9 @@ public sealed record VoteBase(ImmutableArray<VoteBaseMember> Counted, ImmutableA
             if (reason is not null)
                 excluded.Add(new(member.Person, member.Name, reason));
             else
-                counted.Add(new(member.Person, member.Name) { Reason = ExclusionReasons.WhyCountedWhenPresent(ifAbsent) });
+                counted.Add(
+                    new(member.Person, member.Name) { Reason = ExclusionReasons.WhyCountedWhenPresent(ifAbsent) }
+                );
         }
         return new(counted.ToImmutable(), excluded.ToImmutable()) { DependsOnWhoCame = dependsOnWhoCame };
     }

@@ -80,7 +80,14 @@ public sealed class PlainTextTests(PlainTextTests.Office office, PostgresServer 
     public async Task Without_an_address_emails_wait_papers_have_no_code_and_the_doctor_says_so()
     {
         var outbox = Get<Outbox>();
-        var mail = outbox.BuildQueueCall("waits", MailKinds.Health, new(1), "An", new HealthMail([]), Get<CaseClock>().Now);
+        var mail = outbox.BuildQueueCall(
+            "waits",
+            MailKinds.Health,
+            new(1),
+            "An",
+            new HealthMail([]),
+            Get<CaseClock>().Now
+        );
         await Get<IDatabase>()
             .WriteAsync([new Statement("update persons set email = 'an@tinhuy.example'").With(), mail]);
 

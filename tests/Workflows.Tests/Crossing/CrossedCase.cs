@@ -203,7 +203,11 @@ internal sealed class CrossedCase
                 break;
             case CompetenceTargets.ManagedAbove:
                 SeatAt(SceneTree.Commune);
-                province.Register.AddRecord(member, null, new(0, RecordKinds.PostManagement, since, null, CaseJson.Empty));
+                province.Register.AddRecord(
+                    member,
+                    null,
+                    new(0, RecordKinds.PostManagement, since, null, CaseJson.Empty)
+                );
                 break;
             case CompetenceTargets.ProvincialCommittee:
                 SeatAt(SceneTree.Province);

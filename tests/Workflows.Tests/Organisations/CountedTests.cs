@@ -37,7 +37,9 @@ public sealed class CountedTests
             new TreeChange([directory.Get(ATree.Id(6)) with { Dissolved = new(2027, 1, 31) }], [], [])
         );
         Counted.FirstDayWithoutCell([Row(6, Joined)], ended, Now).ShouldBe(new DateOnly(2027, 2, 1));
-        Counted.FirstDayWithoutCell([Row(6, Joined, new(2027, 1, 31)), Row(7, new(2027, 2, 1))], ended, Now).ShouldBeNull();
+        Counted
+            .FirstDayWithoutCell([Row(6, Joined, new(2027, 1, 31)), Row(7, new(2027, 2, 1))], ended, Now)
+            .ShouldBeNull();
         Counted.FirstDayWithoutCell([Row(3, Joined)], directory, Now).ShouldNotBeNull();
     }
 }

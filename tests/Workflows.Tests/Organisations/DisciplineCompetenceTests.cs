@@ -144,7 +144,9 @@ public sealed class DisciplineCompetenceTests
     public void A_matter_stays_with_the_highest_body_or_the_body_that_decided_it()
     {
         var found = Of(6, "member", "own", AfterReform);
-        found.AfterBallot(new LastBallot(null, Id(1), Bodies.StandingCommittee, IsDecided: false)).Decider.ShouldBe(Id(1));
+        found
+            .AfterBallot(new LastBallot(null, Id(1), Bodies.StandingCommittee, IsDecided: false))
+            .Decider.ShouldBe(Id(1));
         found
             .AfterBallot(new LastBallot("warning", Id(6), Bodies.CellMeeting, IsDecided: true))
             .DeciderBody.ShouldBe(Bodies.CellMeeting, "what is decided stays where it was decided");

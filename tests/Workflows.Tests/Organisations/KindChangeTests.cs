@@ -53,12 +53,13 @@ public sealed class KindChangeTests
     [Fact]
     public void An_import_changes_the_kind_from_the_date_of_the_list()
     {
-        var followed = new ListedOrganisation(Army.Code, false, Army.Name, null, Kind: OrganisationKinds.Police).ApplyTo(
-            Army,
+        var followed = new ListedOrganisation(
+            Army.Code,
+            false,
+            Army.Name,
             null,
-            Changed,
-            Instant.StartOf(Today)
-        );
+            Kind: OrganisationKinds.Police
+        ).ApplyTo(Army, null, Changed, Instant.StartOf(Today));
         (followed.KindAt(Changed.AddDays(-1)), followed.KindAt(Changed)).ShouldBe(
             (OrganisationKinds.Army, OrganisationKinds.Police)
         );

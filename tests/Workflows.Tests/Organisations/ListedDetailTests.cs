@@ -42,6 +42,13 @@ public sealed class ListedDetailTests
     private static Compared Compare(string detail, string value)
     {
         var line = new ListedMember(Member.Name, null, [], Details: DetailValues.From([new(detail, value)]));
-        return LineComparison.Compare(line, hasPersonalId: false, new(Member), openCase: null, _ => "", probationMonths: 12);
+        return LineComparison.Compare(
+            line,
+            hasPersonalId: false,
+            new(Member),
+            openCase: null,
+            _ => "",
+            probationMonths: 12
+        );
     }
 }

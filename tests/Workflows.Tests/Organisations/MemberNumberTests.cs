@@ -58,7 +58,12 @@ public sealed class MemberNumberTests
     public void A_list_gives_a_number_only_to_its_holder_or_to_the_first_line_with_it()
     {
         var people = new KnownPeople();
-        people.Add(new(1), new(Personal: 11, Card: 0, Number: 101, Name: 1, Plain: 1, Born: null), Cell, isMember: true);
+        people.Add(
+            new(1),
+            new(Personal: 11, Card: 0, Number: 101, Name: 1, Plain: 1, Born: null),
+            Cell,
+            isMember: true
+        );
         var holder = new FoundPerson(FoundBy.Number, new(1), 0, []);
         var other = new FoundPerson(FoundBy.Name, new(2), 0, []);
 

@@ -17,7 +17,13 @@ public sealed class OwnCompetenceTests
     private static readonly DateOnly NewYear = new(2027, 1, 1);
 
     private static OverrideContext Look(OverrideSet? layer = null) =>
-        new(Files, layer ?? OverrideSet.Empty, Files.Rules, Files.Competence.ApplyOverrides(layer ?? OverrideSet.Empty), NewYear);
+        new(
+            Files,
+            layer ?? OverrideSet.Empty,
+            Files.Rules,
+            Files.Competence.ApplyOverrides(layer ?? OverrideSet.Empty),
+            NewYear
+        );
 
     private static JsonElement Now(string matter, DateOnly on) => Look().Find(Kind, matter)!.On(on)!.Content;
 

@@ -71,7 +71,11 @@ public sealed class OverrideFileTests
         line.Content!.Value.GetProperty("vi")
             .GetString()
             .ShouldBe(
-                OverrideKinds.Find("template")!.ReadShippedItems(Files)["ballot"][0].Content.GetProperty("vi").GetString()
+                OverrideKinds
+                    .Find("template")!
+                    .ReadShippedItems(Files)["ballot"][0]
+                    .Content.GetProperty("vi")
+                    .GetString()
             );
     }
 

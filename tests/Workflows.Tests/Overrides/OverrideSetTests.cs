@@ -110,6 +110,9 @@ public sealed class OverrideSetTests
             .ShouldStartWith("Kết nạp: ít nhất 2/3");
 
         var kept = look.Layer.With(look.Layer.Entries[0] with { Number = 2, Over = after.ShippedAsJson });
-        OverridableItem.Find(Office.Rules, "vote.cell.admit", newer, kept)!.HasShippedChangedSinceOverride(look.Today).ShouldBeFalse();
+        OverridableItem
+            .Find(Office.Rules, "vote.cell.admit", newer, kept)!
+            .HasShippedChangedSinceOverride(look.Today)
+            .ShouldBeFalse();
     }
 }

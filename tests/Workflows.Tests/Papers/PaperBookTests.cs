@@ -13,5 +13,7 @@ public class PaperBookTests
     [InlineData("2026-03-12", 2026, "2025-08-15", 2026)] // an office that counts by the year goes on so
     [InlineData("2027-03-12", 2026, "2025-08-15", 2027)]
     public void Numbers_run_per_term_once_the_term_is_known(string day, int? begun, string? term, int book) =>
-        PaperBook.BeginsOfBookInUse(DateOnly.Parse(day), begun, term is null ? null : DateOnly.Parse(term)).ShouldBe(book);
+        PaperBook
+            .BeginsOfBookInUse(DateOnly.Parse(day), begun, term is null ? null : DateOnly.Parse(term))
+            .ShouldBe(book);
 }

@@ -74,7 +74,9 @@ public class PaperLedgerTests
         Of(before: 0, (1, PaperState.Issued), (3, PaperState.Issued))
             .CheckCanClose(Today, isInUse: false)!
             .Sentence.Vi.ShouldBe("Còn số chưa rõ: 02. Đề nghị ghi rõ từng số rồi khóa sổ.");
-        Of(before: 0, Held(1, Today)).CheckCanClose(Today, isInUse: false)!.Sentence.Vi.ShouldBe("Còn số đang giữ chỗ: 01.");
+        Of(before: 0, Held(1, Today))
+            .CheckCanClose(Today, isInUse: false)!
+            .Sentence.Vi.ShouldBe("Còn số đang giữ chỗ: 01.");
         Of(before: 0, (1, PaperState.Issued)).CheckCanClose(Today, isInUse: false).ShouldBeNull();
         new PaperLedger(Book, 0, Today, [])
             .CheckCanRecord([new(1)], PaperState.Outside, isConfirmed: false)!
@@ -132,7 +134,8 @@ public class PaperLedgerTests
     private static string Gaps(PaperLedger book) => NumberRange.Written(book.Gaps(Today));
 
     private static string Refuses(PaperLedger book, string typed) =>
-        book.CheckCanRecord(BookNumber.Read(typed, Book.Series), PaperState.Outside, isConfirmed: false)?.Sentence.Vi ?? "";
+        book.CheckCanRecord(BookNumber.Read(typed, Book.Series), PaperState.Outside, isConfirmed: false)?.Sentence.Vi
+        ?? "";
 
     private static PaperLedger Of(int before, params (int Serial, PaperState State)[] numbers) =>
         Of(before, [.. numbers.Select(number => Booked(number.Serial, number.State))]);

@@ -33,6 +33,7 @@ public sealed class CapRuleTests
         Joined(1, 1).ShouldBe(["0 1"]);
         Joined().ShouldBeEmpty();
 
-        string[] Joined(params int[] sizes) => [.. cap.MergeSmallGroups(sizes).Select(group => string.Join(' ', group))];
+        string[] Joined(params int[] sizes) =>
+            [.. cap.MergeSmallGroups(sizes).Select(group => string.Join(' ', group))];
     }
 }

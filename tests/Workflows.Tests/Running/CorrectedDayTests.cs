@@ -43,7 +43,11 @@ public sealed class CorrectedDayTests
         var @case = Sent("2026-03-04");
         @case.Completes("second", data: """{"day":"2026-03-06"}""");
 
-        @case.Refuses(To("2026-03-07"), CorrectStep.ChangesOutcomeCode).Errors["day"].Single().En.ShouldContain("06/03/2026");
+        @case
+            .Refuses(To("2026-03-07"), CorrectStep.ChangesOutcomeCode)
+            .Errors["day"]
+            .Single()
+            .En.ShouldContain("06/03/2026");
         @case.Does(To("2026-03-06"));
     }
 

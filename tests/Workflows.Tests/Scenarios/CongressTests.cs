@@ -127,7 +127,9 @@ public sealed class CongressTests
         election.State.Outcome.ShouldBe("elected");
 
         province.RunsTo(congress, "credentials");
-        var offered = province.Simulated.PreviewTask(congress, congress.WorkItemOf("credentials")!.Id, Actor.Clock).Prefill;
+        var offered = province
+            .Simulated.PreviewTask(congress, congress.WorkItemOf("credentials")!.Id, Actor.Clock)
+            .Prefill;
         (Noted(null).Length, Rows("alternates").Length).ShouldBe((2, 1));
         // 294-QĐ/TW, point 11.2.3: the members of the convening committee are delegates too
         var committee = MembersOf(province.Simulated, Bodies.FullCommittee, "2027-04-12");

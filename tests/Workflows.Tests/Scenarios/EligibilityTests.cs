@@ -84,7 +84,10 @@ public sealed class EligibilityTests
         province.Tries(rating, "cell-proposal", data: raised).ShouldBeOfType<Refused>();
 
         var visit = rating.State.Visits["self-review"];
-        var counted = FormFields.Overlay(visit.Data, JsonSerializer.SerializeToElement(new { assigned = 10, above = 3 }));
+        var counted = FormFields.Overlay(
+            visit.Data,
+            JsonSerializer.SerializeToElement(new { assigned = 10, above = 3 })
+        );
         var officer = province.Holder("organisation-officer", SceneTree.Commune);
         var correction = new CorrectStep("self-review", counted, "Bổ sung") { By = officer };
         AProvince.RefusalText(province.Simulated.Handle(rating, correction)).ShouldBeEmpty();

@@ -271,7 +271,10 @@ public sealed class MembershipTests
     private static int[] Listed(AProvince province, SimulatedCase round, string step = "badge-list") =>
         [
             .. Value
-                .GetValue(province.Simulated.PreviewTask(round, round.WorkItemOf(step)!.Id, Actor.Clock).Prefill, "rows")
+                .GetValue(
+                    province.Simulated.PreviewTask(round, round.WorkItemOf(step)!.Id, Actor.Clock).Prefill,
+                    "rows"
+                )
                 .Items.OfType<ObjectValue>()
                 .Select(row => (int)Value.GetValue(row.Json, "member").Number!.Value),
         ];

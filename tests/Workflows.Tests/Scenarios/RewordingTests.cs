@@ -20,7 +20,9 @@ public sealed partial class RewordingTests
         .. Shipped.Definitions.Select(definition => ReadReworded(definition.Id)),
     ];
 
-    private static readonly ILookup<string, (string File, Scenario Scenario)> ScenariosByProcedure = Shipped.Scenarios().ToLookup(shipped => shipped.Scenario.Procedure);
+    private static readonly ILookup<string, (string File, Scenario Scenario)> ScenariosByProcedure = Shipped
+        .Scenarios()
+        .ToLookup(shipped => shipped.Scenario.Procedure);
 
     public static TheoryData<string> ProcedureIds => [.. ScenariosByProcedure.Select(scenarios => scenarios.Key)];
 

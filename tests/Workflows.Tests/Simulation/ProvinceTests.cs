@@ -50,7 +50,9 @@ public sealed class ProvinceTests
                 new ExampleWork { Data = new JsonObject { ["place"] = "Nhà văn hóa thôn 1" } }
             )
             .ShouldBeOfType<Accepted>();
-        var prefill = province.PreviewTask(second, second.WorkItemOf("cell-vote")!.Id, ASimulatedCase.Secretary).Prefill;
+        var prefill = province
+            .PreviewTask(second, second.WorkItemOf("cell-vote")!.Id, ASimulatedCase.Secretary)
+            .Prefill;
         Value.GetValue(prefill, "place").Print().ShouldBe("Nhà văn hóa thôn 1");
         Value.GetValue(prefill, "for").IsEmpty.ShouldBeTrue();
     }

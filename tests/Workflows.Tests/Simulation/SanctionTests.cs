@@ -154,7 +154,12 @@ public sealed class SanctionTests
         var directory = SceneTree.Build(new(), Shipped.Tables).Organisations;
         var today = new DateOnly(2026, 12, 1);
         SanctionVisibility Of(string role, OrganisationId at) =>
-            SanctionRights.GetVisibility(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
+            SanctionRights.GetVisibility(
+                SceneTree.Cell,
+                directory.Holders(role, at, today).First().Person,
+                directory,
+                today
+            );
         Of(Roles.CellSecretary, SceneTree.Cell).ShouldBe(SanctionVisibility.InForce);
         Of(Roles.CommitteeSecretary, SceneTree.Commune).ShouldBe(SanctionVisibility.InForce);
         Of(Roles.InspectionHead, SceneTree.Commune).ShouldBe(SanctionVisibility.All);

@@ -90,7 +90,10 @@ public sealed class SequelTests
             ("other", SceneTree.Official(5), "TT 2026/0002")
         );
         Value
-            .GetValue(province.PreviewTask(sequel, sequel.WorkItemOf("look")!.Id, ASimulatedCase.Secretary).Prefill, "ground")
+            .GetValue(
+                province.PreviewTask(sequel, sequel.WorkItemOf("look")!.Id, ASimulatedCase.Secretary).Prefill,
+                "ground"
+            )
             .Print()
             .ShouldBe("Quyết định khởi tố");
         @case.WorkItemOf("verify").ShouldNotBeNull();

@@ -39,7 +39,8 @@ public sealed class TypedDayTests
         Check.One(
             Config.QuickThrowOnFailure.WithReplay(11, 17).WithMaxTest(500),
             Prop.ForAll(letters.ArrayOf().ToArbitrary(), typed =>
-                TypedDay.Read(new string(typed)) is not null || TypedDay.ExplainError(new string(typed)).Vi.EndsWith('.')
+                TypedDay.Read(new string(typed)) is not null
+                || TypedDay.ExplainError(new string(typed)).Vi.EndsWith('.')
             )
         );
     }

@@ -35,7 +35,9 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
             );
         if (PostRules.FaultOfState(context.State) is { } stateRefusal)
             return stateRefusal;
-        var wanted = UserName is { Length: > 0 } typed ? AccountStore.NormalizeUserName(typed) : UserNames.Suggest(context.Name);
+        var wanted = UserName is { Length: > 0 } typed
+            ? AccountStore.NormalizeUserName(typed)
+            : UserNames.Suggest(context.Name);
         if (!UserNames.IsValid(wanted))
             return BadUserName;
         var usedNames = await context.Changes.UserNamesLikeAsync(wanted);

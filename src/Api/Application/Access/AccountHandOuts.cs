@@ -63,7 +63,8 @@ public sealed class AccountHandOuts(
         var hashes = passwords.ToDictionary(pair => pair.Key, pair => OneTimePasswords.Hash(pair.Value));
         var result = await twoPersonRule.GuardAsync(by, guard =>
             users.RunAsync(
-                changes => WriteAsync(changes, guard, method, rows, passwords, hashes, idempotency, requiresApproverLeft),
+                changes =>
+                    WriteAsync(changes, guard, method, rows, passwords, hashes, idempotency, requiresApproverLeft),
                 guard.BeginAsync
             )
         );

@@ -19,7 +19,12 @@ public sealed record ContactView(
 
 /// <summary>Shows email addresses and phone numbers to those who may change them.</summary>
 [Singleton]
-public sealed class ContactQueries(ContactStore store, TwoPersonRule twoPersonRule, MemberReads reads, ViewContexts views)
+public sealed class ContactQueries(
+    ContactStore store,
+    TwoPersonRule twoPersonRule,
+    MemberReads reads,
+    ViewContexts views
+)
 {
     public const string MissingState = "missing";
     public const string MissingPage = $"/administration/contacts?state={MissingState}";

@@ -24,8 +24,13 @@ internal sealed record LostDevice(string Name, Session[] Sessions, Passkey[] Pas
         if (Array.Find(others, session => session.Id == id) is not { } chosenSession)
             return null;
         Passkey[] keysUsedBySession = [.. passkeys.Where(chosenSession.MayHaveUsed)];
-        var keysAddedOnDevice = passkeys.Where(key => IsSameKnownDevice(key.Device, chosenSession.Origin.Device) && key.Id != currentSession?.Passkey);
-        return DeviceWith(chosenSession.Origin.Device, keysUsedBySession.Length > 0 ? keysUsedBySession : [.. keysAddedOnDevice]);
+        var keysAddedOnDevice = passkeys.Where(key =>
+            IsSameKnownDevice(key.Device, chosenSession.Origin.Device) && key.Id != currentSession?.Passkey
+        );
+        return DeviceWith(
+            chosenSession.Origin.Device,
+            keysUsedBySession.Length > 0 ? keysUsedBySession : [.. keysAddedOnDevice]
+        );
 
         LostDevice DeviceWith(string name, Passkey[] keys)
         {

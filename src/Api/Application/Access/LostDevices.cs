@@ -71,7 +71,13 @@ public sealed class LostDevices(
                 .. device.Sessions.Select(SessionStore.BuildDeleteCall),
                 .. device.Passkeys.Select(revokePasskey),
                 CalendarFeedStore.BuildRevokeCall(person),
-                .. await log.BuildChangeNoticeCallsAsync(transaction, viewer, AccountChange.DeviceLost, account, origin),
+                .. await log.BuildChangeNoticeCallsAsync(
+                    transaction,
+                    viewer,
+                    AccountChange.DeviceLost,
+                    account,
+                    origin
+                ),
             ]);
             return null;
         }

@@ -138,7 +138,13 @@ public sealed class Passkeys(
                 PasskeyStore.BuildDeleteLostCall(account),
                 PasskeyStore.BuildAddCall(key),
                 SessionStore.BuildMarkSecondFactorCall(owner.Session!, key.Id),
-                .. await log.BuildChangeNoticeCallsAsync(transaction, owner, AccountChange.PasskeyAdded, account, origin),
+                .. await log.BuildChangeNoticeCallsAsync(
+                    transaction,
+                    owner,
+                    AccountChange.PasskeyAdded,
+                    account,
+                    origin
+                ),
             ]);
             return null;
         });
@@ -204,7 +210,13 @@ public sealed class Passkeys(
             await transaction.CommitAsync([
                 PasskeyStore.BuildDeleteCall(removed),
                 .. ended.Select(SessionStore.BuildDeleteCall),
-                .. await log.BuildChangeNoticeCallsAsync(transaction, owner, AccountChange.PasskeyRemoved, account, origin),
+                .. await log.BuildChangeNoticeCallsAsync(
+                    transaction,
+                    owner,
+                    AccountChange.PasskeyRemoved,
+                    account,
+                    origin
+                ),
             ]);
             return null;
         });

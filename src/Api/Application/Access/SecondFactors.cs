@@ -113,7 +113,9 @@ public sealed class SecondFactors(
                 List<Call> calls = [AccountStore.BuildSaveCall(current with { SecondFactor = after })];
                 if (IsRecoveryCode(before, code))
                 {
-                    calls.Add(await log.BuildEntryCallAsync(transaction, SignInAudit.RecoveryCodeUsed, current, origin));
+                    calls.Add(
+                        await log.BuildEntryCallAsync(transaction, SignInAudit.RecoveryCodeUsed, current, origin)
+                    );
                 }
                 await transaction.CommitAsync(calls);
                 return true;
@@ -144,7 +146,9 @@ public sealed class SecondFactors(
                 return ChangedMeanwhile;
             if (held.RefusalToChangeIn(owner.Session, options.Value) is { } refusal)
                 return refusal;
-            var added = factor is null ? before : held.AccountAfterAddingFactor(owner.Session!, options.Value, clock.Real);
+            var added = factor is null
+                ? before
+                : held.AccountAfterAddingFactor(owner.Session!, options.Value, clock.Real);
             var after = added with { SecondFactor = factor, Stamp = Credentials.NewStamp() };
             var change = factor is null ? AccountChange.AppRemoved : AccountChange.AppSet;
             await transaction.CommitAsync([

@@ -106,7 +106,10 @@ public sealed class Sessions(
     public async Task<int> EndFromProviderAsync(string issuer, string? subject, Func<string, bool> matchesIdToken)
     {
         var candidates = await store.FromProviderAsync(issuer, subject);
-        Call[] drops = [.. candidates.Where(session => matchesIdToken(session.IdToken)).Select(SessionStore.BuildDeleteCall)];
+        Call[] drops =
+        [
+            .. candidates.Where(session => matchesIdToken(session.IdToken)).Select(SessionStore.BuildDeleteCall),
+        ];
         return drops is [] ? 0 : (await database.WriteAsync(drops)).Sum();
     }
 

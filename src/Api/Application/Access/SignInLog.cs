@@ -32,7 +32,9 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
                 List<Call> entries = [];
                 var entry = EntryOf(account, origin);
                 if (recorded < limit)
-                    entries.Add(await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by: null, byName: "", act, entry));
+                    entries.Add(
+                        await AuditLog.BuildAddCallsAsync(transaction, clock.Now, by: null, byName: "", act, entry)
+                    );
                 await transaction.CommitAsync(entries);
                 return entries.Count;
             },
@@ -40,8 +42,12 @@ public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox o
         );
 
     /// <summary>Returns the call that logs something that the owner of an account did.</summary>
-    internal Task<Call> BuildEntryCallAsync(ITransaction transaction, AuditAct act, Account owner, SignInOrigin origin) =>
-        AuditLog.BuildAddCallsAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
+    internal Task<Call> BuildEntryCallAsync(
+        ITransaction transaction,
+        AuditAct act,
+        Account owner,
+        SignInOrigin origin
+    ) => AuditLog.BuildAddCallsAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
 
     /// <summary>
     /// Returns the calls that log a change to an account's sign-in methods and email the owner about it.

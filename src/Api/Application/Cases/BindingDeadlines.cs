@@ -56,7 +56,13 @@ internal static class BindingDeadlines
 
     /// <summary>No deadline applies while a case is suspended.</summary>
     public static DeadlineView? AsPaused(DeadlineView? deadline, ViewContext context) =>
-        deadline is null ? null : deadline with { State = DeadlineViews.Paused, Words = context.Say("Tạm dừng", "Paused") };
+        deadline is null
+            ? null
+            : deadline with
+            {
+                State = DeadlineViews.Paused,
+                Words = context.Say("Tạm dừng", "Paused"),
+            };
 
     /// <summary>Returns a sentence about a statutory limit that is at risk, or a statutory span that has passed. Otherwise null.</summary>
     public static string? Warning(WorkItem item, CaseState @case, Definition definition, ViewContext context)

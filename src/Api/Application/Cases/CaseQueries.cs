@@ -197,7 +197,9 @@ public sealed class CaseQueries(
         }
         var rows = page
             .Items.GroupBy(row => RatingOf(row) ?? row.Id)
-            .Select(members => members.Count() == 1 ? members.Single() : CellRatings.CombineRows([.. members], language));
+            .Select(members =>
+                members.Count() == 1 ? members.Single() : CellRatings.CombineRows([.. members], language)
+            );
         return new([.. rows], page.Next);
 
         string? RatingOf(CaseRowView row) =>

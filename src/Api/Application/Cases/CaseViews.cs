@@ -130,7 +130,11 @@ internal static class CaseViews
     }
 
     /// <summary>A paper that the case has printed is not missing, although nobody has checked it yet.</summary>
-    private static DossierLineView WithPrintedState(DossierLineView line, IEnumerable<CasePaper> papers, ViewContext context)
+    private static DossierLineView WithPrintedState(
+        DossierLineView line,
+        IEnumerable<CasePaper> papers,
+        ViewContext context
+    )
     {
         var isPrinted = papers.Any(paper => paper.Definition.Code == line.Code && paper.LapsedOn is null);
         return isPrinted && line.State == DossierState.None

@@ -37,7 +37,9 @@ internal static class History
                     isBySystem && entry.PersonName == Actor.Clock.Name
                         ? context.Say("Hệ thống", "System")
                         : entry.PersonName,
-                    entry.Role is { } role ? PostLabel(role, entry.Organisation, context with { NamedAt = entry.At }) : null,
+                    entry.Role is { } role
+                        ? PostLabel(role, entry.Organisation, context with { NamedAt = entry.At })
+                        : null,
                     lines
                 )
                 {

@@ -82,7 +82,13 @@ public sealed class RestrictedCaseAccess(
         var headed = new HashSet<OverseenCase>();
         foreach (var (role, organisation) in PostKeysOf(viewer))
             headed.UnionWith(
-                await accessStore.ListHeadedByAsync(viewer.Person, role, organisation, RolesOf(viewer), viewer.ForReads().Now)
+                await accessStore.ListHeadedByAsync(
+                    viewer.Person,
+                    role,
+                    organisation,
+                    RolesOf(viewer),
+                    viewer.ForReads().Now
+                )
             );
         return
         [

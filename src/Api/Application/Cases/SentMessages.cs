@@ -13,5 +13,6 @@ internal static class SentMessages
         found.Messages().FirstOrDefault(sent => sent.Number == id.Number);
 
     /// <summary>Whether the message is a question whose step has ended.</summary>
-    public static bool IsOver(this DataSent sent, CaseState @case) => sent.AwaitsAnswer && !@case.IsWorkItemOpen(sent.Number);
+    public static bool IsOver(this DataSent sent, CaseState @case) =>
+        sent.AwaitsAnswer && !@case.IsWorkItemOpen(sent.Number);
 }

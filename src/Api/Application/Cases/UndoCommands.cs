@@ -80,7 +80,9 @@ public sealed class UndoCommands(
         {
             Members = await members.NamesAsync([.. effects.SelectMany(RegisterSentences.PeopleIn).Distinct()]),
         };
-        var steps = found.State.Visits.Where(visit => visit.Value.Number >= firstVoidedEntry).OrderBy(visit => visit.Value.Number);
+        var steps = found
+            .State.Visits.Where(visit => visit.Value.Number >= firstVoidedEntry)
+            .OrderBy(visit => visit.Value.Number);
         var papers = CasePapers
             .List(found.Entries, found.Definition, context)
             .Where(paper => paper.FirstEntry >= firstVoidedEntry && paper.LapsedOn is null);

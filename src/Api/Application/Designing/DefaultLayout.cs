@@ -56,7 +56,8 @@ public static class DefaultLayout
     }
 
     /// <summary>Whether both workflows have the same steps at the same positions.</summary>
-    internal static bool AreSame(JsonObject first, JsonObject second) => PositionsOf(first).SetEquals(PositionsOf(second));
+    internal static bool AreSame(JsonObject first, JsonObject second) =>
+        PositionsOf(first).SetEquals(PositionsOf(second));
 
     private static HashSet<(string?, Spot?)> PositionsOf(JsonObject workflow) =>
         [.. StepsOf(workflow).Select(step => (IncomingDefinition.Text(step["id"]), SpotOf(step)))];

@@ -44,7 +44,9 @@ internal static class Edits
             var isUnedited = name == "size" || areBothEmpty || JsonNode.DeepEquals(opened[name], sent[name]);
             if (!(isUnedited ? stored : sent).ContainsKey(name))
                 continue;
-            var value = isUnedited ? stored[name]?.DeepClone() : MergeEditedValue(name, stored[name], opened[name], sent[name]);
+            var value = isUnedited
+                ? stored[name]?.DeepClone()
+                : MergeEditedValue(name, stored[name], opened[name], sent[name]);
             if (stored.ContainsKey(name) || !Containers.Contains(name) || !IsEmpty(value))
                 result[name] = value;
         }
@@ -79,7 +81,8 @@ internal static class Edits
             if (index < 0)
                 continue;
             result.Add(
-                (storedItem, openedItem, remaining[index]) is (JsonObject storedObject, JsonObject openedObject, JsonObject sentObject)
+                (storedItem, openedItem, remaining[index])
+                    is (JsonObject storedObject, JsonObject openedObject, JsonObject sentObject)
                     ? Merge(storedObject, openedObject, sentObject, areSteps)
                     : remaining[index]?.DeepClone()
             );

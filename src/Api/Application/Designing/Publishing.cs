@@ -192,8 +192,22 @@ public sealed class PublishingCommands(
                 [],
                 null
             );
-            var guardedPublication = new GuardedPublication(procedure, latest.Version.Revision, reason.Trim(), groupsToMove, mapping);
-            if (await inForce.PublishAsync(latest, guardedPublication, viewer, PublicationStore.BuildInsertCall(publication)) is { } refusal)
+            var guardedPublication = new GuardedPublication(
+                procedure,
+                latest.Version.Revision,
+                reason.Trim(),
+                groupsToMove,
+                mapping
+            );
+            if (
+                await inForce.PublishAsync(
+                    latest,
+                    guardedPublication,
+                    viewer,
+                    PublicationStore.BuildInsertCall(publication)
+                ) is
+                { } refusal
+            )
                 return refusal;
         }
         else if (
@@ -295,7 +309,9 @@ public sealed class PublishingCommands(
                 // A case that may be at a removed secret step stays, so nobody is asked where it should go.
                 var currentSteps = state.Tokens.Values.Select(token => token.Node).Except(from.SecretSteps());
                 foreach (
-                    var node in currentSteps.Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))
+                    var node in currentSteps.Where(node =>
+                        !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node))
+                    )
                 )
                     missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }

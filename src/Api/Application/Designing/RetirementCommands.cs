@@ -105,7 +105,9 @@ public sealed class RetirementCommands(
             {
                 await AuditLog.LockAsync(transaction);
                 var wasInForce = false;
-                await transaction.ReadAsync(DefinitionVersionStore.BuildIsInForceQuery(version.Id, found => wasInForce = found));
+                await transaction.ReadAsync(
+                    DefinitionVersionStore.BuildIsInForceQuery(version.Id, found => wasInForce = found)
+                );
                 if (wasInForce == inForce)
                     return false;
                 await transaction.CommitAsync([

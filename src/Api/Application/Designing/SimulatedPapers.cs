@@ -85,7 +85,11 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             where only is null || @case == only
             from paper in CasePapers.List(@case.Entries, @case.Definition, context)
             // a paper that lists many cases gets one row, for this case
-            let builder = CreateBuilder(@case, paper, paper.Definition.List ? [CreateBuilder(@case, paper, []).AsRow(1)] : [])
+            let builder = CreateBuilder(
+                @case,
+                paper,
+                paper.Definition.List ? [CreateBuilder(@case, paper, []).AsRow(1)] : []
+            )
             select (@case.Definition.Id, paper, builder);
 
         MergeFieldBuilder CreateBuilder(SimulatedCase @case, CasePaper paper, Dictionary<string, object?>[] list)

@@ -82,7 +82,9 @@ public sealed class VersionComparison(
         var officePaths = DefinitionChanges
             .PathsBetween(oldOrigin, before)
             .AddRange(DefinitionChanges.PathsBetween(newOrigin, after));
-        var changesByIsShipped = changes.ToLookup(change => releasePaths.Contains(change.Path) && !officePaths.Any(change.Touches));
+        var changesByIsShipped = changes.ToLookup(change =>
+            releasePaths.Contains(change.Path) && !officePaths.Any(change.Touches)
+        );
         var notes = files
             .Notes[after.ToDefinition().Id]
             .Where(note =>

@@ -137,7 +137,13 @@ public sealed class VersionInForce(
                 { } refusal
             )
                 return refusal;
-            var writeAudit = CreateAuditWriter(guard, by, entries, Undone, new(Other: undone.Name.Vi, Detail: $"{undone.Version}"));
+            var writeAudit = CreateAuditWriter(
+                guard,
+                by,
+                entries,
+                Undone,
+                new(Other: undone.Name.Vi, Detail: $"{undone.Version}")
+            );
             await versions.PutBackAsync(
                 previous,
                 undone.VersionId,

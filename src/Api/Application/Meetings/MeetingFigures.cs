@@ -169,12 +169,21 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
             .Where(period => period.Start <= today)
             .ToArray();
 
-    private static PeriodFigureView Figure(Period period, bool isOver, PeriodMeeting[] requiredMeetings, ViewContext context) =>
+    private static PeriodFigureView Figure(
+        Period period,
+        bool isOver,
+        PeriodMeeting[] requiredMeetings,
+        ViewContext context
+    ) =>
         new(
             period.Id,
             context.Say(period.Name),
             isOver,
-            ShareView.From(requiredMeetings.Count(meeting => meeting.IsHeld), requiredMeetings.Length, context.Language),
+            ShareView.From(
+                requiredMeetings.Count(meeting => meeting.IsHeld),
+                requiredMeetings.Length,
+                context.Language
+            ),
             requiredMeetings.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
             requiredMeetings.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry),
             requiredMeetings.Count(meeting => meeting.Outcome is null)

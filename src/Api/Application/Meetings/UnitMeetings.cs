@@ -41,7 +41,8 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
     )
     {
         string[] endedPeriods = [.. periods.Where(period => period.IsOver).Select(period => period.Period)];
-        var cellsDueInEveryPeriod = endedPeriods.Length == 0 ? 0 : cells.Count(cell => endedPeriods.All(cell.Results.ContainsKey));
+        var cellsDueInEveryPeriod =
+            endedPeriods.Length == 0 ? 0 : cells.Count(cell => endedPeriods.All(cell.Results.ContainsKey));
         var held = periods.Select(period =>
             ShareView.From(
                 cells.Count(cell => cell.Results.GetValueOrDefault(period.Period) == PeriodMeeting.Held),

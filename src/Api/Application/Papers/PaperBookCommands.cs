@@ -66,7 +66,11 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
     }
 
     /// <param name="lastBySeries">the last number used, by series; other series are not changed</param>
-    public async Task<Refusal?> SetAsync(ActingUser by, OrganisationId issuer, IReadOnlyDictionary<string, int> lastBySeries)
+    public async Task<Refusal?> SetAsync(
+        ActingUser by,
+        OrganisationId issuer,
+        IReadOnlyDictionary<string, int> lastBySeries
+    )
     {
         if (!by.Administrator)
             return Refusal.NotAllowed;
@@ -107,7 +111,8 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                 {
                     var detail = string.Join(
                         "; ",
-                        lastBySeries.OrderBy(pair => pair.Key, StringComparer.Ordinal)
+                        lastBySeries
+                            .OrderBy(pair => pair.Key, StringComparer.Ordinal)
                             .Select(pair => $"{pair.Key}: {pair.Value}")
                     );
                     calls.Add(

@@ -44,7 +44,9 @@ public sealed class PaperUpdateQueries(
                 .ToArray();
             var personCorrections = await people.FindOutdatedAsync(wanted, html, vietnamese);
             outdated.AddRange(
-                personCorrections.Where(later => !alreadyStated.Any(text => CorrectedWords.HasBothValues(text, later.Change!)))
+                personCorrections.Where(later =>
+                    !alreadyStated.Any(text => CorrectedWords.HasBothValues(text, later.Change!))
+                )
             );
         }
         return new(

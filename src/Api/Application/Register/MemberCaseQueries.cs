@@ -34,7 +34,9 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             {
                 HidesRestricted = true,
             };
-            var reports = proceduresWithMemberLists.Where(definition => definition.Situations.Any(situation => situation.NamesMember));
+            var reports = proceduresWithMemberLists.Where(definition =>
+                definition.Situations.Any(situation => situation.NamesMember)
+            );
             var own = await FindAsync(ordinary, member, reports, context);
             rows = rows.UnionBy(own.Select(state => RowOf(state, context) with { Id = null }), row => row.Number);
         }

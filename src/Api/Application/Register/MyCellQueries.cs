@@ -66,7 +66,8 @@ public sealed class MyCellQueries(
             .Select(member => member with { Name = names.GetName(member.Id, member.Name) });
         return new MyCellView(context.OrganisationWithParents(cell), coming, held, [.. rows])
         {
-            ExpectsMeeting = coming is not null || context.InUse.IsFeedInUseWithin(FigureFeed.RegularMeetings, cell, context.Today),
+            ExpectsMeeting =
+                coming is not null || context.InUse.IsFeedInUseWithin(FigureFeed.RegularMeetings, cell, context.Today),
             UsualNextDay = coming?.On >= viewer.Today ? null : UsualNextDay(meetings, viewer.Today),
         };
     }

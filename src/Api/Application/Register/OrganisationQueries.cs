@@ -103,7 +103,11 @@ public sealed class OrganisationQueries(
         var changes = (await users.ActsAsync(id, [])).Where(RegisterWords.IsAboutRegister);
         return
         [
-            .. changes.Select(row => new RegisterEntryView(row.At.Day, RegisterWords.DescribeCause(row, context), row.Detail)),
+            .. changes.Select(row => new RegisterEntryView(
+                row.At.Day,
+                RegisterWords.DescribeCause(row, context),
+                row.Detail
+            )),
         ];
     }
 

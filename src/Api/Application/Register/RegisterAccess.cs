@@ -72,7 +72,9 @@ internal static class RegisterAccess
         var seatChanges = VoteBaseChange.ListForSeats(decision.Seats, facts.Directory);
         var title = TitleOf(act, new(record.Name));
         // an approver must not approve a change of their own record; other members are not notified
-        var isApprover = facts.Directory.PostsOf(act.Person, guard.Today).Any(post => GuardedPosts.CanApprove(post.Role));
+        var isApprover = facts
+            .Directory.PostsOf(act.Person, guard.Today)
+            .Any(post => GuardedPosts.CanApprove(post.Role));
         return new(title, VoteBaseChange.Earliest([.. cellChanges, .. seatChanges]))
         {
             Lines =

@@ -67,7 +67,11 @@ public sealed class RegisterCommands(
             return result;
         return result with
         {
-            Touches = [.. await movePreview.DescribeAsync(((OrganisationAct)act).Organisation, after), .. result.Touches],
+            Touches =
+            [
+                .. await movePreview.DescribeAsync(((OrganisationAct)act).Organisation, after),
+                .. result.Touches,
+            ],
         };
     }
 
@@ -165,7 +169,10 @@ public sealed class RegisterCommands(
             if (duplicate.Id != default)
             {
                 var history = await HistoryAsync(context.Transaction, duplicate.Id, now);
-                return RegisterActResult.Refused(MemberActs.AlreadyListed(history[^1].Record, context.Directory), duplicate.Id);
+                return RegisterActResult.Refused(
+                    MemberActs.AlreadyListed(history[^1].Record, context.Directory),
+                    duplicate.Id
+                );
             }
             if (matches.Count > 0)
                 record = record with { Id = matches[0].Id };
@@ -417,13 +424,18 @@ public sealed class RegisterCommands(
             calls.AddRange(RegisterRows.BuildCalls(changed));
             if (directory.Find(changed.Id) is not null)
                 calls.AddRange(
-                    RegisterRows.BuildMovePathCalls(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today))
+                    RegisterRows.BuildMovePathCalls(
+                        directory.PathAt(changed.Id, today),
+                        after.PathAt(changed.Id, today)
+                    )
                 );
         }
         calls.AddRange(decision.Posts.Select(RegisterRows.BuildCalls));
 
         if (decision.PeopleGoTo is not null)
-            calls.AddRange(await RegisterRows.BuildMoveToSuccessorCallsAsync(loader, organisation.Id, act.Since, after, now, cause));
+            calls.AddRange(
+                await RegisterRows.BuildMoveToSuccessorCallsAsync(loader, organisation.Id, act.Since, after, now, cause)
+            );
         if (act is RestoreOrganisation)
             calls.AddRange(
                 await RegisterRows.BuildMoveBackCallsAsync(loader, directory.Get(organisation.Id), after, now, cause)

@@ -34,7 +34,12 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
         act switch
         {
             "add" => new AddMember(ReadMemberRecord(current), ReadDate("from") ?? today, ReadFlag("another") ?? false),
-            "correct" or "propose" => new EditMember(current, ReadMemberRecord(current), null, Reason: ReadText("reason")),
+            "correct" or "propose" => new EditMember(
+                current,
+                ReadMemberRecord(current),
+                null,
+                Reason: ReadText("reason")
+            ),
             "change" => new EditMember(current, ReadMemberRecord(current), RequireDate("from"), Paper),
             "move" => new MoveMember(current.Id, Organisation("to") ?? default, RequireDate("from"), Paper),
             "recognise" => new RecogniseMember(current.Id, ReadDate("from") ?? current.ProbationEnd ?? today, Paper),
@@ -194,7 +199,9 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
             : OrganisationProfile.JoinFlags(
                 OrganisationFlags
                     .All.Union(OrganisationProfile.SplitFlags(current))
-                    .Where(flag => ReadFlag(FlagFieldPrefix + flag) ?? OrganisationProfile.SplitFlags(current).Contains(flag))
+                    .Where(flag =>
+                        ReadFlag(FlagFieldPrefix + flag) ?? OrganisationProfile.SplitFlags(current).Contains(flag)
+                    )
             );
 
     /// <summary>The prefix of the name of a flag's checkbox.</summary>

@@ -37,7 +37,8 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
     public ReportColumn[] All() => [.. ListForEveryCase(), .. ListForPeople(), .. ListForFields()];
 
     public string StepName(string id) =>
-        publicVersions.Select(version => version.Nodes.GetValueOrDefault(id)).OfType<Node>().FirstOrDefault() is { } step
+        publicVersions.Select(version => version.Nodes.GetValueOrDefault(id)).OfType<Node>().FirstOrDefault()
+            is { } step
             ? context.Say(step.Label)
             : id;
 
@@ -142,7 +143,9 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
             group field by field.Path;
         var versionsByField = fields.Select(fieldVersions => fieldVersions.ToArray()).ToArray();
         var labelCounts = versionsByField.CountBy(fieldVersions => context.Say(fieldVersions[0].Label)).ToDictionary();
-        return versionsByField.Select(fieldVersions => ColumnOf(fieldVersions, isAmbiguous: labelCounts[context.Say(fieldVersions[0].Label)] > 1));
+        return versionsByField.Select(fieldVersions =>
+            ColumnOf(fieldVersions, isAmbiguous: labelCounts[context.Say(fieldVersions[0].Label)] > 1)
+        );
     }
 
     /// <param name="fieldVersions">the field in each version that has it, the newest first</param>

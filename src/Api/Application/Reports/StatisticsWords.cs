@@ -7,7 +7,8 @@ public static class StatisticsWords
 {
     public static readonly Text MedianDays = new("Số ngày đến khi xong (trung vị)", "Days to finish (median)");
 
-    public static string FormatNumber(decimal number, Language language) => number.ToString("#,0.#", language.NumberFormat());
+    public static string FormatNumber(decimal number, Language language) =>
+        number.ToString("#,0.#", language.NumberFormat());
 
     /// <summary>Rounded down, so that 100 % means all. A part above zero shows as at least 1 %.</summary>
     public static string FormatShare(int part, int whole, Language language)

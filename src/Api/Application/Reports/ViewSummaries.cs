@@ -59,7 +59,8 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
 
         var waits = StepStatistics.Build(selection);
         var running =
-            StatisticsWords.FormatCaseCount(waits.Whole.Running, language) + language.Say(" đang xử lý", " in progress");
+            StatisticsWords.FormatCaseCount(waits.Whole.Running, language)
+            + language.Say(" đang xử lý", " in progress");
         return (running, [head, .. WaitLines(waits, language)]);
     }
 

@@ -110,7 +110,11 @@ public sealed class Assumptions(
 
     /// <summary>Returns the calls that record the acceptances. A value that is already accepted is skipped.</summary>
     /// <param name="transaction">must already hold the lock on the audit log</param>
-    internal async Task<Call[]> BuildAcceptCallsAsync(ITransaction transaction, ActingUser by, IReadOnlyList<string>? ids)
+    internal async Task<Call[]> BuildAcceptCallsAsync(
+        ITransaction transaction,
+        ActingUser by,
+        IReadOnlyList<string>? ids
+    )
     {
         if (ids is null or [])
             return [];

@@ -38,7 +38,11 @@ public sealed record CalendarYearForm(
             .RowsBetween(new(year, 1, 1), new(year, 12, 31))
             .Where(row => DiffersFromNormalWeek(row.Day, row.Kind))
             .GroupBy(row => (row.Vi, row.En, row.Kind), row => row.Day)
-            .Select(days => new HolidayLine(new(days.Key.Vi, days.Key.En), days.Key.Kind, FormatRanges(days, days.Key.Kind)))
+            .Select(days => new HolidayLine(
+                new(days.Key.Vi, days.Key.En),
+                days.Key.Kind,
+                FormatRanges(days, days.Key.Kind)
+            ))
             .UnionBy(SpareLines, line => (line.Name, line.Kind));
         return new(year, [.. lines], notice?.Issuer, notice?.Number, $"{notice?.Date.Print()}");
     }

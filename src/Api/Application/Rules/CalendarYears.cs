@@ -64,7 +64,12 @@ public sealed class CalendarYears(
         if (RefusalOf(viewer, form) is { } refusal)
             return refusal;
 
-        var moves = await PreviewMovesAsync(form, WithConfirmedYear(current.Calendars, form), current, Language.Vietnamese);
+        var moves = await PreviewMovesAsync(
+            form,
+            WithConfirmedYear(current.Calendars, form),
+            current,
+            Language.Vietnamese
+        );
         var change = new StoredCalendarChange(
             Guid.CreateVersion7().ToString("N"),
             Organisation: null,

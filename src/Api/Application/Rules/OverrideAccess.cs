@@ -54,7 +54,10 @@ internal static class OverrideAccess
         else
         {
             if (oldContent is not null)
-                yield return Labelled(new("Hiện nay", "Current"), kind.DescribeContent(entry.Key, oldContent.Value, before));
+                yield return Labelled(
+                    new("Hiện nay", "Current"),
+                    kind.DescribeContent(entry.Key, oldContent.Value, before)
+                );
             yield return Labelled(new("Nội dung mới", "New"), kind.DescribeContent(entry.Key, newContent, after));
         }
         yield return RequestLines.From(entry.From);

@@ -318,7 +318,9 @@ public sealed class OverrideCommands(
         var later = new List<OverrideEntry>();
         await transaction.ReadAsync(OverrideStore.BuildEntriesAfterQuery(overrides.Last, later.Add));
         overrides = overrides.With(later);
-        var last = overrides.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
+        var last = overrides.Entries.LastOrDefault(entry =>
+            entry.Kind == entries[0].Kind && entry.Key == entries[0].Key
+        );
         if (lastSeenEntry is not null && last is not null && last.Number != lastSeenEntry)
             return null;
         var logged = entries.Select(entry => (ActOf(entry), AuditEntryOf(entry)));

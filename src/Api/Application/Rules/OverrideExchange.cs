@@ -138,7 +138,12 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         );
     }
 
-    private static OverrideLineView ToLineView(ProposedOverride line, int index, OverrideContext context, Language language)
+    private static OverrideLineView ToLineView(
+        ProposedOverride line,
+        int index,
+        OverrideContext context,
+        Language language
+    )
     {
         var kind = OverrideKinds.Find(line.Kind);
         var item = kind is null ? null : context.Find(kind, line.Key);

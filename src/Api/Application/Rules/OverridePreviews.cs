@@ -109,7 +109,9 @@ public sealed class OverridePreviews(
                 current.Directory.LabelOf(affected.Organisation).In(language),
                 definition.Name.In(language),
                 affected.Step is { } step ? definition.Nodes.GetValueOrDefault(step)?.Label.In(language) : null,
-                itemKind.DescribeChangeFor(affected.Organisation, entry.Key, effectiveDate, context, contextAfter)?.In(language)
+                itemKind
+                    .DescribeChangeFor(affected.Organisation, entry.Key, effectiveDate, context, contextAfter)
+                    ?.In(language)
             );
         }
     }

@@ -120,7 +120,13 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         if (OverrideKinds.Find(kind) is not { } itemKind || context.Find(itemKind, key) is not { } item)
             return null;
         return new(
-            await BuildItemViewAsync(item, viewer.Today, await CountRunningCasesAsync(viewer, [item], cancel), language, cancel),
+            await BuildItemViewAsync(
+                item,
+                viewer.Today,
+                await CountRunningCasesAsync(viewer, [item], cancel),
+                language,
+                cancel
+            ),
             [.. item.Laid.Reverse().Select(period => PeriodView(item, period, context, language))],
             [
                 .. context

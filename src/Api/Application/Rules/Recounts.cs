@@ -146,7 +146,11 @@ public sealed class Recounts(
                 lastSucceeded = entry.Number;
         }
         if (lastSucceeded != lastRecounted)
-            await settings.SetAsync(LastRecountedSetting, lastSucceeded.ToString(CultureInfo.InvariantCulture), round.Cancel);
+            await settings.SetAsync(
+                LastRecountedSetting,
+                lastSucceeded.ToString(CultureInfo.InvariantCulture),
+                round.Cancel
+            );
     }
 
     /// <summary>
@@ -155,7 +159,8 @@ public sealed class Recounts(
     /// </summary>
     private async Task<bool> ApplyCalendarFilesAsync(IEnumerable<StoredCalendarChange> applied, Round round)
     {
-        var fingerprint = $"{referenceData.CalendarDigest} {editions.Current.Name} {typeof(Engine).Module.ModuleVersionId}";
+        var fingerprint =
+            $"{referenceData.CalendarDigest} {editions.Current.Name} {typeof(Engine).Module.ModuleVersionId}";
         if (await settings.GetAsync(ComparedSetting, round.Cancel) == fingerprint)
             return true;
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);

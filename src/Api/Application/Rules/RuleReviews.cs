@@ -102,7 +102,8 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
                 entries.Add(Confirmation(outdated, value.Article, context.Layer.Last + 1 + entries.Count, viewer));
         }
 
-        var refusal = entries.Count == 0 ? null : await overrides.AddAsync(viewer, entries, lastSeenEntry: null, cancel);
+        var refusal =
+            entries.Count == 0 ? null : await overrides.AddAsync(viewer, entries, lastSeenEntry: null, cancel);
         return refusal is null ? new ValuesConfirmed(entries.Count) : refusal;
     }
 

@@ -18,7 +18,10 @@ public sealed class FictionNote(DemoMode? demo = null)
     {
         if (!isShown)
             return paper;
-        return paper with { Footer = string.IsNullOrEmpty(paper.Footer) ? NoteText.Vi : $"{paper.Footer} – {NoteText.Vi}" };
+        return paper with
+        {
+            Footer = string.IsNullOrEmpty(paper.Footer) ? NoteText.Vi : $"{paper.Footer} – {NoteText.Vi}",
+        };
     }
 
     public string AddTo(string footer, Language language) => isShown ? $"{footer} {NoteText.In(language)}" : footer;

@@ -66,7 +66,8 @@ internal sealed class DemoExamples : IExampleWords
     /// <summary>Later rows get their number, because a list may not allow two equal rows.</summary>
     private static string? TextFor(string id, Field? field, JsonObject row, CaseState @case, int rowIndex)
     {
-        var text = (field is null ? null : DemoTexts.Find(field, @case)) ?? DemoPlaceholders.ReplacementFor(id, row, @case);
+        var text = (field is null ? null : DemoTexts.Find(field, @case))
+            ?? DemoPlaceholders.ReplacementFor(id, row, @case);
         if (text is null)
             return id.EndsWith(PaperNumberSuffix, StringComparison.Ordinal) ? $"{12 + rowIndex}" : null;
         return rowIndex == 0 ? text : $"{text} ({rowIndex + 1})";

@@ -46,7 +46,9 @@ internal sealed class DemoMeetings(
         var directory = referenceData.Current.Directory;
         var commands =
             from state in (await cases.StatesAsync(block, cancel)).Values
-            where !HasNoMeeting(state.Organisation) && DemoLastYear.HoldsMeeting(directory.Get(state.Organisation), day.Month)
+            where
+                !HasNoMeeting(state.Organisation)
+                && DemoLastYear.HoldsMeeting(directory.Get(state.Organisation), day.Month)
             from item in state.WorkItems.Values
             select (state.Id, (Command)CompletionOf(state, item, day));
         var results = await runner.RunUnrelatedSkippingRefusedAsync([.. commands], cancel);

@@ -105,7 +105,9 @@ internal sealed class DemoOwnProcedure(
             return;
         }
         var requestedAmount = sent.Data.GetProperty("amount").GetDecimal();
-        var request = Requests.First(planned => planned.Cell == @case.Organisation.Value && planned.Amount == requestedAmount);
+        var request = Requests.First(planned =>
+            planned.Cell == @case.Organisation.Value && planned.Amount == requestedAmount
+        );
         if (item.OpenedOn.AddDays(request.Days) <= clock.Today)
             await actor.CompleteAsync(@case, item, request.IsRefused ? AlreadyVisited : null);
     }

@@ -130,9 +130,13 @@ internal sealed class DemoScenarios(
                 answers[field] = number;
             return answers;
         }
-        if (scenario is not { About: DemoSubject.Organisation, MeetingDaysAgo: { } meetingDaysAgo } || !state.Visits.IsEmpty)
+        if (
+            scenario is not { About: DemoSubject.Organisation, MeetingDaysAgo: { } meetingDaysAgo }
+            || !state.Visits.IsEmpty
+        )
             return answers;
-        answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meetingDaysAgo):O}";
+        answers["plannedOn"] =
+            $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meetingDaysAgo):O}";
         var organiser = actor.Viewer(item.Assignees[0].Person);
         if (await sittings.WaitingAsync(organiser, state.Id, Language.Vietnamese) is { } waiting)
             answers[SittingFields.Items] = new JsonArray([

@@ -281,7 +281,8 @@ internal sealed class DemoTree
         }
     }
 
-    private void SizeLater(Organisation cell) => cellsWithoutMembers.Add((cell, Weight: 12 + Hash(organisations.Count) % 32));
+    private void SizeLater(Organisation cell) =>
+        cellsWithoutMembers.Add((cell, Weight: 12 + Hash(organisations.Count) % 32));
 
     private int CountOf(string type) => organisations.Count(organisation => HasType(organisation, type));
 

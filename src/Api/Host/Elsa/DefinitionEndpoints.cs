@@ -133,14 +133,16 @@ internal static class DefinitionEndpoints
                 var results = await ApplyToAllAsync(request.DefinitionIds, id =>
                     commands.RetractAsync(id, RetractReason, caller.Viewer)
                 );
-                return results.Refusal is { } refusal ? ElsaProblems.Create(refusal, caller.Http) : Results.Json(
-                    new
-                    {
-                        retracted = results.Done,
-                        alreadyRetracted = results.Already,
-                        notFound = results.NotFound,
-                    }
-                );
+                return results.Refusal is { } refusal
+                    ? ElsaProblems.Create(refusal, caller.Http)
+                    : Results.Json(
+                        new
+                        {
+                            retracted = results.Done,
+                            alreadyRetracted = results.Already,
+                            notFound = results.NotFound,
+                        }
+                    );
             }
         );
         bulk.MapPost(

@@ -77,7 +77,9 @@ internal static class Hosting
     /// </summary>
     private static bool IsDesignerData(HttpContext context) =>
         HttpMethods.IsGet(context.Request.Method)
-        && DesignerDataPaths.Any(path => context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase));
+        && DesignerDataPaths.Any(path =>
+            context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
+        );
 
     private static void UseSiteCertificate(KestrelServerOptions server)
     {

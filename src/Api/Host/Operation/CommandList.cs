@@ -96,7 +96,11 @@ internal static class CommandList
             DatabaseCommand(
                     CopyBackup,
                     "Copy a backup to the folder Backup:CopyTo, on another machine or disk",
-                    ValueOption(Sha256, "HASH", "Copy nothing: another tool has made a copy elsewhere, and this is its hash")
+                    ValueOption(
+                        Sha256,
+                        "HASH",
+                        "Copy nothing: another tool has made a copy elsewhere, and this is its hash"
+                    )
                 )
                 .WithArgument("FILE", "The backup file"),
             DatabaseCommand(
@@ -132,7 +136,10 @@ internal static class CommandList
                 "Such as https://quytrinh.tinhuy.example. Without it, the present one is printed",
                 ArgumentArity.ZeroOrOne
             ),
-            DatabaseCommand(CheckEncryption, "Before an upgrade: check that connections to other machines can be encrypted"),
+            DatabaseCommand(
+                CheckEncryption,
+                "Before an upgrade: check that connections to other machines can be encrypted"
+            ),
             DatabaseCommand(
                     Changes,
                     "List what is new since an earlier version, and what it means for this office",
@@ -141,7 +148,10 @@ internal static class CommandList
                 .WithArgument("FOLDER", "The earlier version's program folder"),
             DatabaseCommand(Reindex, "Ask the host to rebuild the search index"),
             DatabaseCommand(ReplaceKeys, "Replace the token and cookie keys. Everyone must sign in again"),
-            DatabaseCommand(ChangeDatabaseKey, "Encrypt with Database:Key. Set Database:OldKey to the previous key, if any"),
+            DatabaseCommand(
+                ChangeDatabaseKey,
+                "Encrypt with Database:Key. Set Database:OldKey to the previous key, if any"
+            ),
             DatabaseCommand(
                 CreateAdministrator,
                 "Create the first administrator, and print a one-time password",

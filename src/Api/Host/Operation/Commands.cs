@@ -168,7 +168,10 @@ internal static class Commands
     )
     {
         await services.OpenExistingStorageAsync();
-        var accountsToLock = (line.ValueOf(CommandList.Lock) ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
+        var accountsToLock = (line.ValueOf(CommandList.Lock) ?? "").Split(
+            [',', ' '],
+            StringSplitOptions.RemoveEmptyEntries
+        );
         if (await services.GetRequiredService<RestoreCommands>().OpenSignInAsync(accountsToLock) is { } refusal)
             return await errors.FailAsync(refusal);
         await output.WriteBilingualAsync("Mọi người đã đăng nhập lại được.", "People can sign in again.");

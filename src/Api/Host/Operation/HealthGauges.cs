@@ -19,7 +19,8 @@ internal sealed class HealthGauges
         meter.CreateObservableGauge(
             "procedures.backup.age",
             () =>
-                store.TimeSinceAsync(HealthStore.Backup).GetAwaiter().GetResult()?.TotalSeconds ?? double.PositiveInfinity,
+                store.TimeSinceAsync(HealthStore.Backup).GetAwaiter().GetResult()?.TotalSeconds
+                ?? double.PositiveInfinity,
             unit: "s",
             description: "The time since the last backup."
         );

@@ -10,8 +10,14 @@ internal sealed class ShutdownTimeout : IDisposable
 {
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(20);
 
-    private readonly PosixSignalRegistration terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, StartCountdown);
-    private readonly PosixSignalRegistration interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, StartCountdown);
+    private readonly PosixSignalRegistration terminate = PosixSignalRegistration.Create(
+        PosixSignal.SIGTERM,
+        StartCountdown
+    );
+    private readonly PosixSignalRegistration interrupt = PosixSignalRegistration.Create(
+        PosixSignal.SIGINT,
+        StartCountdown
+    );
 
     public void Dispose()
     {
@@ -20,7 +26,8 @@ internal sealed class ShutdownTimeout : IDisposable
     }
 
     // Uses a dedicated thread, because all threads of the pool may be blocked.
-    private static void StartCountdown(PosixSignalContext signal) => new Thread(ExitAfterGracePeriod) { IsBackground = true }.Start();
+    private static void StartCountdown(PosixSignalContext signal) =>
+        new Thread(ExitAfterGracePeriod) { IsBackground = true }.Start();
 
     private static void ExitAfterGracePeriod()
     {

@@ -63,7 +63,12 @@ internal static class Telemetry
 
     public static void RefusePlainText(IConfiguration configuration)
     {
-        string[] settings = [CollectorSetting, "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"];
+        string[] settings =
+        [
+            CollectorSetting,
+            "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT",
+            "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
+        ];
         foreach (var setting in settings)
             if (
                 Uri.TryCreate(configuration[setting], UriKind.Absolute, out var address)

@@ -54,7 +54,10 @@ internal static class StyleSheet
 
         string Cell(CellStyle style, int position)
         {
-            var format = BuiltInFormats.GetValueOrDefault(style.Format, FirstCustomFormatId + formats.IndexOf(style.Format));
+            var format = BuiltInFormats.GetValueOrDefault(
+                style.Format,
+                FirstCustomFormatId + formats.IndexOf(style.Format)
+            );
             var fill = style.Fill is null ? 0 : ReservedFills.Length + position;
             return $"""
                 <xf numFmtId="{format}" fontId="{position}" fillId="{fill}" borderId="{Bit(style.HasBorder)}"

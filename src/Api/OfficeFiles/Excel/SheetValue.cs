@@ -44,7 +44,8 @@ public readonly record struct SheetValue
         };
 
     /// <summary>Returns a percentage, for a column whose title says so. The cell is empty if the whole is 0.</summary>
-    public static SheetValue Share(int part, int whole) => whole == 0 ? default : (decimal?)Percent.Truncated(part, whole);
+    public static SheetValue Share(int part, int whole) =>
+        whole == 0 ? default : (decimal?)Percent.Truncated(part, whole);
 
     internal string? NumberText => Number?.ToString(CultureInfo.InvariantCulture);
 }

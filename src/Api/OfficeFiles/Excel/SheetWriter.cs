@@ -29,7 +29,9 @@ public sealed class SheetWriter : IDisposable
         ];
         textStyles =
         [
-            .. columns.Select(column => book.StyleIndexOf(Body with { Format = "@", Wraps = column.Width >= MinWrapWidth })),
+            .. columns.Select(column =>
+                book.StyleIndexOf(Body with { Format = "@", Wraps = column.Width >= MinWrapWidth })
+            ),
         ];
         foreach (var line in above)
         {

@@ -167,7 +167,12 @@ internal sealed partial class XlsxFile : TableFile
             )
                 cell = new Cell(CellKind.Text, Unescape(raw.ToString()), Indent: style.Indent);
             else if (style.Day is { } shown)
-                cell = new Cell(CellKind.Day, raw.ToString(), value + (usesDatesFrom1904 ? DaysFrom1900To1904 : 0), shown);
+                cell = new Cell(
+                    CellKind.Day,
+                    raw.ToString(),
+                    value + (usesDatesFrom1904 ? DaysFrom1900To1904 : 0),
+                    shown
+                );
             else
                 cell = new Cell(CellKind.Number, WithoutExponent(raw, value), value, Indent: style.Indent)
                 {

@@ -154,8 +154,16 @@ internal static partial class DateParser
                 FullYear(year, today)
             ),
             [var year, var month, var day] when year.Digits == 4 => CreateDate(day.Value, month.Value, year.Value),
-            [var month, var day, var year] when monthNameIndex == 0 => CreateDate(day.Value, month.Value, FullYear(year, today)),
-            [var day, var month, var year] when year.Digits is 2 or 4 => CreateDate(day.Value, month.Value, FullYear(year, today)),
+            [var month, var day, var year] when monthNameIndex == 0 => CreateDate(
+                day.Value,
+                month.Value,
+                FullYear(year, today)
+            ),
+            [var day, var month, var year] when year.Digits is 2 or 4 => CreateDate(
+                day.Value,
+                month.Value,
+                FullYear(year, today)
+            ),
             _ => null,
         };
     }
@@ -170,15 +178,25 @@ internal static partial class DateParser
             2 => CreateDate(0, 0, FullYear((number, 2), today)),
             4 when number is >= FirstYear and <= LastYear => CreateDate(0, 0, number),
             4 or 5 => ParseNumber(number),
-            6 => CreateDate(number / 10_000, number / 100 % 100, FullYear((number % 100, 2), today), requiresFullDate: true)
-                ?? CreateDate(0, number / 10_000, number % 10_000, requiresMonth: true),
+            6 => CreateDate(
+                number / 10_000,
+                number / 100 % 100,
+                FullYear((number % 100, 2), today),
+                requiresFullDate: true
+            ) ?? CreateDate(0, number / 10_000, number % 10_000, requiresMonth: true),
             7 or 8 => CreateDate(number / 1_000_000, number / 10_000 % 100, number % 10_000, requiresFullDate: true)
                 ?? CreateDate(number % 100, number / 100 % 100, number / 10_000, requiresFullDate: true),
             _ => null,
         };
 
     /// <summary>Builds a date. Zeros mean unknown parts: 00/00/1961.</summary>
-    private static KnownDay? CreateDate(int day, int month, int year, bool requiresFullDate = false, bool requiresMonth = false)
+    private static KnownDay? CreateDate(
+        int day,
+        int month,
+        int year,
+        bool requiresFullDate = false,
+        bool requiresMonth = false
+    )
     {
         if (
             year is < FirstYear or > LastYear

@@ -51,8 +51,9 @@ internal static class OldFonts
             name.Index()
                 .Skip(1)
                 .Any(at =>
-                    VniPairLetters.ContainsKey((char.ToLowerInvariant(name[at.Index - 1]), char.ToLowerInvariant(at.Item)))
-                    && !(name[at.Index - 1] is 'o' or 'O' && "áàãÁÀÃ".Contains(at.Item, StringComparison.Ordinal))
+                    VniPairLetters.ContainsKey(
+                        (char.ToLowerInvariant(name[at.Index - 1]), char.ToLowerInvariant(at.Item))
+                    ) && !(name[at.Index - 1] is 'o' or 'O' && "áàãÁÀÃ".Contains(at.Item, StringComparison.Ordinal))
                 )
         );
         return Math.Max(tcvn3, vni) * 5 <= names.Count || names.Count == 0 ? FontEncoding.Unicode
@@ -91,7 +92,10 @@ internal static class OldFonts
         {
             var typed = char.ToLowerInvariant(text[i]);
             var isCapital = typed != text[i];
-            if (i + 1 < text.Length && VniPairLetters.TryGetValue((typed, char.ToLowerInvariant(text[i + 1])), out var letter))
+            if (
+                i + 1 < text.Length
+                && VniPairLetters.TryGetValue((typed, char.ToLowerInvariant(text[i + 1])), out var letter)
+            )
                 i++;
             else
                 letter = VniSingleLetters.GetValueOrDefault(typed, typed);

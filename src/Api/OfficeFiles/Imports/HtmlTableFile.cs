@@ -67,7 +67,9 @@ internal sealed class HtmlTableFile : TableFile
             if (name is not ("td" or "th" or "cell" or "tr" or "row" or "table"))
             {
                 if (table.Cell is { Length: < MaxCellLength } cell)
-                    cell.Append(token.Type == HtmlTokenType.Character ? Spelling.Truncate(token.Data, MaxCellLength) : " ");
+                    cell.Append(
+                        token.Type == HtmlTokenType.Character ? Spelling.Truncate(token.Data, MaxCellLength) : " "
+                    );
                 continue;
             }
             table.EndCell(reading);
@@ -135,7 +137,11 @@ internal sealed class HtmlTableFile : TableFile
 
         public void BeginCell(HtmlTagToken tag)
         {
-            column = Math.Clamp(NumberAttribute(tag, "ss:index") - 1, column, Math.Max(column, TableFileRow.MaxColumns));
+            column = Math.Clamp(
+                NumberAttribute(tag, "ss:index") - 1,
+                column,
+                Math.Max(column, TableFileRow.MaxColumns)
+            );
             while (occupiedUntilRow.GetValueOrDefault(column, -1) >= Row.Number)
                 column++;
             var down = Math.Max(NumberAttribute(tag, "rowspan") - 1, NumberAttribute(tag, "ss:mergedown"));

@@ -114,8 +114,19 @@ internal sealed class ListFile : IListFile
         var missing = list.ReadToEnd().MissingCells;
         if (missing.CellsToCreate(context, list.names) is not { IsEmpty: false } cells)
             return first;
-        var withNewCells = (ListFile)Scan(file, kind, context with { Directory = context.Directory.Replacing(cells, []) });
-        withNewCells.Outline = withNewCells.Outline with { Questions = [missing.BuildQuestion(context, list.names)!], NewCells = cells };
+        var withNewCells = (ListFile)Scan(
+            file,
+            kind,
+            context with
+            {
+                Directory = context.Directory.Replacing(cells, []),
+            }
+        );
+        withNewCells.Outline = withNewCells.Outline with
+        {
+            Questions = [missing.BuildQuestion(context, list.names)!],
+            NewCells = cells,
+        };
         return withNewCells;
     }
 

@@ -88,7 +88,9 @@ public sealed partial class MissingCells
                     : cell.Committee
             );
             var typedCode =
-                cell.Code is { } typed && (OrganisationNames.NormaliseCode(typed) ?? typed) is var code && codes.Add(code)
+                cell.Code is { } typed
+                && (OrganisationNames.NormaliseCode(typed) ?? typed) is var code
+                && codes.Add(code)
                     ? code
                     : null;
             var listed = new ListedOrganisation(

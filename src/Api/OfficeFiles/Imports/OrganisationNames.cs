@@ -43,7 +43,8 @@ public sealed class OrganisationNames
     }
 
     public OrganisationId? ByCode(string code, bool wasNumber = false) =>
-        byCode.TryGetValue(NormaliseCode(code, wasNumber) ?? code, out var organisation) && IsWithin(organisation, reach)
+        byCode.TryGetValue(NormaliseCode(code, wasNumber) ?? code, out var organisation)
+        && IsWithin(organisation, reach)
             ? organisation
             : null;
 

@@ -170,7 +170,10 @@ internal sealed class OrganisationReader(
     {
         if (row.Parent is { } parent)
         {
-            if (OrganisationNames.NormaliseCode(parent) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
+            if (
+                OrganisationNames.NormaliseCode(parent) is { } code
+                && (codes.Contains(code) || names.ByCode(code) is not null)
+            )
                 return (code, true);
             return byName[OrganisationNames.Key(parent)].Distinct().ToArray() is [var codeInFile] ? (codeInFile, true)
                 : names.FindAnywhere(parent) is [var organisation] ? (context.Directory.Get(organisation).Code, true)

@@ -81,7 +81,12 @@ internal sealed class PersonRowReader(
                 birth,
                 sex
             ),
-            CardNumber = ReadIdNumber(ImportField.CardNumber, "cardNumber", MemberNumbers.ReadCardNumber, findings.CardZeros),
+            CardNumber = ReadIdNumber(
+                ImportField.CardNumber,
+                "cardNumber",
+                MemberNumbers.ReadCardNumber,
+                findings.CardZeros
+            ),
             MemberNumber = Text(ImportField.MemberNumber),
             Email = ReadEmail(),
             Details = details,

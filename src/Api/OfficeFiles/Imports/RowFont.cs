@@ -67,7 +67,8 @@ internal static class RowFont
         if (oldFontText is null)
             return null;
         return sheetFont != FontEncoding.Unicode ? sheetFont
-            : BestFonts(oldFontText, sheetFont) is [var only] && VietnameseWords.AreAllSyllables(OldFonts.Decode(oldFontText, only))
+            : BestFonts(oldFontText, sheetFont) is [var only]
+            && VietnameseWords.AreAllSyllables(OldFonts.Decode(oldFontText, only))
                 ? only
             : null;
     }

@@ -56,7 +56,11 @@ internal sealed class PaperPages
             foreach (var mark in Strip.Stack(strips).Marks)
                 mark.Moved(PaperLayout.Left, PaperLayout.Top).Draw(graphics);
             if (paperFooter is { Length: > 0 })
-                Centred(paperFooter, typeface.Font(PaperLayout.FooterFontSize, bold: true), height - PaperLayout.FooterOffset)
+                Centred(
+                        paperFooter,
+                        typeface.Font(PaperLayout.FooterFontSize, bold: true),
+                        height - PaperLayout.FooterOffset
+                    )
                     .Draw(graphics);
             if (footer is not null)
                 Centred(

@@ -89,7 +89,9 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     {
         if (run.RunStyle?.Val == WordStyles.PartyName)
             style = style with { Size = PaperLayout.PartyNameFontSize, Bold = true, Underlined = true };
-        var size = run.FontSize?.Val?.Value is { } explicitSize ? int.Parse(explicitSize, CultureInfo.InvariantCulture) : style.Size;
+        var size = run.FontSize?.Val?.Value is { } explicitSize
+            ? int.Parse(explicitSize, CultureInfo.InvariantCulture)
+            : style.Size;
         var rise = 0;
         if (run.VerticalTextAlignment?.Val?.Value is { } position)
         {

@@ -59,7 +59,8 @@ public static class PrintedLetters
             && Rune.GetUnicodeCategory(sign) is not (UnicodeCategory.Format or UnicodeCategory.Control);
     }
 
-    private static bool IsMissing(string letter) => !FontFile.Regular.CanPrint(letter) && !FontFile.Symbols.CanPrint(letter);
+    private static bool IsMissing(string letter) =>
+        !FontFile.Regular.CanPrint(letter) && !FontFile.Symbols.CanPrint(letter);
 
     private static string ContextAround(List<string> letters, int at)
     {

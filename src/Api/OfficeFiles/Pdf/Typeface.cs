@@ -55,7 +55,9 @@ internal sealed class Typeface : IDisposable
             return wanted;
         if (FontFile.Regular.CanPrint(letter))
             return Font(FontFile.TextFamily, wanted.Size, XFontStyleEx.Regular);
-        return FontFile.Symbols.CanPrint(letter) ? Font(FontFile.SymbolFamily, wanted.Size, XFontStyleEx.Regular) : null;
+        return FontFile.Symbols.CanPrint(letter)
+            ? Font(FontFile.SymbolFamily, wanted.Size, XFontStyleEx.Regular)
+            : null;
     }
 
     private XFont Font(string family, double points, XFontStyleEx style)

@@ -45,7 +45,8 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         holder = holder with
         {
             RevokedAt = chain.Links.Min(RevokedAt),
-            RevocationChecked = chain.Links is [var signerLink, ..] && signerLink.Lists.Any(list => list.Covers(certificate, now)),
+            RevocationChecked =
+                chain.Links is [var signerLink, ..] && signerLink.Lists.Any(list => list.Covers(certificate, now)),
         };
         return (holder.RevokedAt <= signedAt ? SignatureFault.Revoked : null, holder);
     }
@@ -54,8 +55,13 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
     /// A revoked service is not trusted even for earlier times, because a thief with its key could put any time in a
     /// stamp.
     /// </summary>
-    internal bool TrustsTimeStampService(X509Certificate2 service, X509Certificate2Collection enclosed, DateTimeOffset time) =>
-        BuildChain(service, enclosed, time) is { Fault: null } chain && chain.Links.All(link => RevokedAt(link) is null);
+    internal bool TrustsTimeStampService(
+        X509Certificate2 service,
+        X509Certificate2Collection enclosed,
+        DateTimeOffset time
+    ) =>
+        BuildChain(service, enclosed, time) is { Fault: null } chain
+        && chain.Links.All(link => RevokedAt(link) is null);
 
     private Chain BuildChain(X509Certificate2 certificate, X509Certificate2Collection enclosed, DateTimeOffset time)
     {

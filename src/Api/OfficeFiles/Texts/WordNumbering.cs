@@ -44,7 +44,8 @@ internal sealed partial class WordNumbering(Numbering? numbering, WordFormats fo
         if (definition.NumberingFormat?.Val?.InnerText == "bullet")
             return $"- {text}";
         var hasOnlyDigits = definition.IsLegalNumberingStyle is { } legal && legal.Val?.Value != false;
-        var number = Placeholder().Replace(definition.LevelText?.Val?.Value ?? "", found => NumberAtLevel(found.Value[1] - '1'));
+        var number = Placeholder()
+            .Replace(definition.LevelText?.Val?.Value ?? "", found => NumberAtLevel(found.Value[1] - '1'));
         // without a full stop, "Điều 5" could be the beginning of a sentence
         var needsFullStop =
             number is [.., >= '0' and <= '9'] && text.TrimStart() is [var first, ..] && char.IsLetter(first);
@@ -118,7 +119,8 @@ internal sealed partial class WordNumbering(Numbering? numbering, WordFormats fo
         format switch
         {
             "none" => "",
-            "lowerLetter" or "lowerRoman" => FormatNumber(number, $"upper{format["lower".Length..]}").ToLowerInvariant(),
+            "lowerLetter" or "lowerRoman" => FormatNumber(number, $"upper{format["lower".Length..]}")
+                .ToLowerInvariant(),
             "upperLetter" when number is > 0 and <= 3 * Letters => new(
                 (char)('A' + (number - 1) % Letters),
                 (number - 1) / Letters + 1

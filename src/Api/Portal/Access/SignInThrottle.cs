@@ -40,22 +40,26 @@ public sealed class SignInThrottle : IDisposable
         MaxSentFromNetwork,
         TimeSpan.FromHours(1)
     );
-    private readonly PartitionedRateLimiter<string> sentCodeTries = CreateLimiter<string>(MaxCodes, TimeSpan.FromHours(1));
-    private readonly PartitionedRateLimiter<(string Account, string Place)> failuresByPlace = CreateLimiter<(string, string)>(
-        MaxFromOnePlace,
-        TimeSpan.FromMinutes(5)
+    private readonly PartitionedRateLimiter<string> sentCodeTries = CreateLimiter<string>(
+        MaxCodes,
+        TimeSpan.FromHours(1)
     );
+    private readonly PartitionedRateLimiter<(string Account, string Place)> failuresByPlace = CreateLimiter<(
+        string,
+        string
+    )>(MaxFromOnePlace, TimeSpan.FromMinutes(5));
     private readonly PartitionedRateLimiter<string> failuresFromUnknownPlaces = CreateLimiter<string>(
         MaxFromUnknownPlaces,
         TimeSpan.FromHours(1)
     );
-    private readonly PartitionedRateLimiter<(string Account, bool IsKnown)> codeFailures = CreateLimiter<(string, bool)>(
-        MaxCodes,
-        TimeSpan.FromHours(1)
-    );
+    private readonly PartitionedRateLimiter<(string Account, bool IsKnown)> codeFailures = CreateLimiter<(
+        string,
+        bool
+    )>(MaxCodes, TimeSpan.FromHours(1));
 
     public bool IsLockedOut(string account, SignInPlace place) =>
-        IsLimitReached(failuresByPlace, (account, place.Name)) || !place.IsKnown && IsLimitReached(failuresFromUnknownPlaces, account);
+        IsLimitReached(failuresByPlace, (account, place.Name))
+        || !place.IsKnown && IsLimitReached(failuresFromUnknownPlaces, account);
 
     /// <summary>Counts a wrong password.</summary>
     public void RecordFailure(string account, SignInPlace place)
@@ -65,7 +69,8 @@ public sealed class SignInThrottle : IDisposable
             failuresFromUnknownPlaces.AttemptAcquire(account).Dispose();
     }
 
-    public bool AreCodesLockedOut(string account, SignInPlace place) => IsLimitReached(codeFailures, (account, place.IsKnown));
+    public bool AreCodesLockedOut(string account, SignInPlace place) =>
+        IsLimitReached(codeFailures, (account, place.IsKnown));
 
     /// <summary>Counts a wrong second-factor code.</summary>
     public void RecordCodeFailure(string account, SignInPlace place) =>

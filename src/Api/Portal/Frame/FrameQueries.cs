@@ -21,7 +21,9 @@ internal sealed class FrameQueries(ViewContexts views)
         var highest = viewer
             .Posts.OrderBy(post => post.Path.Length)
             .Select(post =>
-                context.Organisations.IsProvinceOutsideSystem(post.Organisation, context.Today) ? office : post.Organisation
+                context.Organisations.IsProvinceOutsideSystem(post.Organisation, context.Today)
+                    ? office
+                    : post.Organisation
             )
             .Select(organisation => context.Organisation(organisation).Name)
             .FirstOrDefault();

@@ -10,5 +10,7 @@ public sealed record MenuEntry(string Address, string Icon, string Vi, string En
 
     /// <summary>Whether the page at this path belongs to the entry.</summary>
     public bool Covers(string path) =>
-        OtherPaths.Prepend(Address).Any(entryPath => path == entryPath || path.StartsWith($"{entryPath}/", StringComparison.Ordinal));
+        OtherPaths
+            .Prepend(Address)
+            .Any(entryPath => path == entryPath || path.StartsWith($"{entryPath}/", StringComparison.Ordinal));
 }

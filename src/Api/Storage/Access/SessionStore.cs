@@ -121,7 +121,8 @@ public sealed class SessionStore(IDatabase database)
             database.Cipher.Encrypt(idToken)
         );
 
-    internal static Query BuildReadQuery(string id, Action<Session> found) => new(ById.With(id), row => found(Read(row)));
+    internal static Query BuildReadQuery(string id, Action<Session> found) =>
+        new(ById.With(id), row => found(Read(row)));
 
     private static Session Read(Row row) =>
         new()

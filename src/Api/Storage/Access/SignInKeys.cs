@@ -25,7 +25,9 @@ public static class SignInKeys
         List<Call> calls = [.. DeleteKeyCalls, DropSessions.With(), RevokeServiceTokens.With()];
         await database.ReadAsync(
             cancel,
-            AccountStore.BuildReadAllQuery(account => calls.Add(PutStamp.With(account.UserName, Credentials.NewStamp())))
+            AccountStore.BuildReadAllQuery(account =>
+                calls.Add(PutStamp.With(account.UserName, Credentials.NewStamp()))
+            )
         );
         await database.WriteAsync(calls, cancel);
     }

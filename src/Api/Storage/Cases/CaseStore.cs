@@ -229,7 +229,12 @@ public sealed class CaseStore(
         var shown = new Dictionary<CaseId, CaseState>();
         foreach (var (id, state) in states)
             if (
-                CaseVisibility.VisibleState(state, scope, referenceData.Current.Definitions, withSecretAccess.Contains(id)) is
+                CaseVisibility.VisibleState(
+                    state,
+                    scope,
+                    referenceData.Current.Definitions,
+                    withSecretAccess.Contains(id)
+                ) is
                 { } part
             )
                 shown.Add(id, part);
@@ -500,7 +505,8 @@ public sealed class CaseStore(
                 count++;
                 var entry = Entries.WithEvents(row, []);
                 var fits =
-                    entry.Number == count && EventChain.IsEntryIntact(id, entry, EventChain.PayloadOf(row), row, previous);
+                    entry.Number == count
+                    && EventChain.IsEntryIntact(id, entry, EventChain.PayloadOf(row), row, previous);
                 if (brokenAt is null && !fits)
                     brokenAt = row.Int(0);
                 previous = row.Bytes(10);

@@ -54,14 +54,24 @@ public sealed class ClosingStore(IDatabase database)
             Reason: closing.Note,
             Detail: JsonSerializer.Serialize(closing.Cases, CaseJson.Options)
         );
-        return await AuditLog.BuildAddCallsAsync(transaction, closing.At, closing.By, closing.ByName, act, entry, idempotency);
+        return await AuditLog.BuildAddCallsAsync(
+            transaction,
+            closing.At,
+            closing.By,
+            closing.ByName,
+            act,
+            entry,
+            idempotency
+        );
     }
 
     public async Task<Closing?> FindAsync(Guid id)
     {
         await using var db = database.Open();
         var name = id.ToString();
-        var found = await db.AdministrationActs.FirstOrDefaultAsync(row => row.Act == ClosedActCode && row.OtherName == name);
+        var found = await db.AdministrationActs.FirstOrDefaultAsync(row =>
+            row.Act == ClosedActCode && row.OtherName == name
+        );
         return found is null ? null : Read(found);
     }
 

@@ -44,7 +44,9 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     private static readonly Statement Finish = new(
         "update files set size = $2:long, sha256 = $3:text where id = $1:text"
     );
-    private static readonly Statement DropParts = new("delete from file_parts where file_id = $1:text and not exists (select 1 from files where id = $1)");
+    private static readonly Statement DropParts = new(
+        "delete from file_parts where file_id = $1:text and not exists (select 1 from files where id = $1)"
+    );
     private static readonly Statement Drop = new("delete from files where id = $1:text and case_id is null");
     private static readonly Statement Find = new(
         "select name, type, size, sha256, uploaded_by, case_id from files where id = $1:text and size >= 0"
@@ -245,7 +247,8 @@ public static class FileTypes
     public static string WithExtension(string name, string type)
     {
         var clean = CleanName(name);
-        var hasExtension = Extensions[type].Any(extension => clean.EndsWith(extension, StringComparison.OrdinalIgnoreCase));
+        var hasExtension = Extensions[type]
+            .Any(extension => clean.EndsWith(extension, StringComparison.OrdinalIgnoreCase));
         return hasExtension ? clean : CleanName(clean + Extensions[type][0]);
     }
 
@@ -260,7 +263,9 @@ public static class FileTypes
                 : start.IndexOf("word/"u8) >= 0 ? Docx
                 : start.IndexOf("xl/"u8) >= 0 ? Xlsx
                 : null;
-        return start[..Math.Min(start.Length, PdfHeaderSearchLength)].IndexOf("%PDF-"u8) >= 0 ? "application/pdf" : null;
+        return start[..Math.Min(start.Length, PdfHeaderSearchLength)].IndexOf("%PDF-"u8) >= 0
+            ? "application/pdf"
+            : null;
     }
 
     /// <summary>Returns the last part of a file name, without the characters that file systems reject.</summary>

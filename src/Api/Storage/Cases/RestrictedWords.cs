@@ -81,7 +81,8 @@ internal static class RestrictedWords
 
     private static IQueryable<CaseRow> AccessibleRestrictedCases(ProceduresDb db, ReadScope scope)
     {
-        var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.LowestRestrictedClass);
+        var restricted = db.CasesVisibleTo(ReadScope.ForSystem)
+            .Where(row => row.Class >= NeedToKnow.LowestRestrictedClass);
         if (scope.IsSystem)
             return restricted;
         var accessible = AccessFilter.CasesWithAccess(db, scope);

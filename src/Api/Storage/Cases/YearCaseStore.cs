@@ -68,12 +68,16 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
                 Name = row.SubjectName,
                 OpenedAt = row.OpenedAt,
                 MetOn = db
-                    .Meetings.Where(meeting => meeting.CaseId == row.Id && meeting.Class < NeedToKnow.LowestRestrictedClass)
+                    .Meetings.Where(meeting =>
+                        meeting.CaseId == row.Id && meeting.Class < NeedToKnow.LowestRestrictedClass
+                    )
                     .OrderByDescending(meeting => meeting.Entry)
                     .Select(meeting => (DateOnly?)meeting.Day)
                     .FirstOrDefault(),
                 Due = db
-                    .Deadlines.Where(deadline => deadline.CaseId == row.Id && deadline.Class < NeedToKnow.LowestRestrictedClass)
+                    .Deadlines.Where(deadline =>
+                        deadline.CaseId == row.Id && deadline.Class < NeedToKnow.LowestRestrictedClass
+                    )
                     .Where(deadline => !deadline.IsWait && !deadline.IsReminder && !deadline.Resting)
                     .Where(deadline => !deadline.IsSpan || !automaticSpans.Contains(deadline.Of))
                     .OrderBy(deadline => deadline.Due)

@@ -9,7 +9,10 @@ namespace Procedures.Api.Storage.Database;
 [Singleton]
 public sealed class NamedLocks(IDatabase database, int semaphoreCount = 16)
 {
-    private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, semaphoreCount).Select(_ => new SemaphoreSlim(1))];
+    private readonly SemaphoreSlim[] semaphores =
+    [
+        .. Enumerable.Range(0, semaphoreCount).Select(_ => new SemaphoreSlim(1)),
+    ];
 
     public Task<T> WithLockAsync<T>(string name, Func<Task<T>> work) => WithLocksAsync([name], work);
 

@@ -48,7 +48,8 @@ internal sealed class PostgresLocks(NpgsqlDataSource source)
     public bool IsLost(PostgresException failure) => HoldsLock && failure.SqlState == PostgresErrorCodes.DivisionByZero;
 
     /// <summary>The fault is transient, like a lost connection: the work can be done again.</summary>
-    public static NpgsqlException LockLostException() => new("The lock was lost, so nothing was written.", new TimeoutException());
+    public static NpgsqlException LockLostException() =>
+        new("The lock was lost, so nothing was written.", new TimeoutException());
 
     private static async Task LockAsync(NpgsqlConnection connection, string name, long holder)
     {

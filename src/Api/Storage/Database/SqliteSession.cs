@@ -96,7 +96,11 @@ internal sealed class SqliteSession : IDisposable
                 continue;
             bound[i] = Unknown;
             Check(
-                SqliteValues.Bind(statement, parameterIndexes[i], Call.Plain(Concealed.ToStoredValue(call.Values[i], Cipher)))
+                SqliteValues.Bind(
+                    statement,
+                    parameterIndexes[i],
+                    Call.Plain(Concealed.ToStoredValue(call.Values[i], Cipher))
+                )
             );
             bound[i] = call.Values[i];
         }

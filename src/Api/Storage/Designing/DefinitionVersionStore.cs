@@ -304,7 +304,10 @@ public sealed class DefinitionVersionStore(
     /// <summary>Deletes a version that is not in force and has no cases.</summary>
     public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default)
     {
-        var touched = await database.WriteAsync([Delete.With(versionId), ReferenceDataCache.BuildInvalidateCall()], cancel);
+        var touched = await database.WriteAsync(
+            [Delete.With(versionId), ReferenceDataCache.BuildInvalidateCall()],
+            cancel
+        );
         await referenceData.RefreshAsync(cancel);
         return touched[0] > 0;
     }

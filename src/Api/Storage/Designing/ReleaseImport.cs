@@ -98,7 +98,9 @@ internal sealed class ReleaseImport(
             return calls;
 
         var arrived = file.Definition;
-        calls.Add(ShippedVersionStore.BuildInsertCall(new(arrived.VersionId, arrived.Id, arrived.Version, now), file.Json));
+        calls.Add(
+            ShippedVersionStore.BuildInsertCall(new(arrived.VersionId, arrived.Id, arrived.Version, now), file.Json)
+        );
         if (!comesIntoForce)
             return calls;
         var isRetired = lineage is { InForce: null, LastUsed: not null };

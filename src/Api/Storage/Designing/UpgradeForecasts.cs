@@ -109,6 +109,11 @@ public sealed class UpgradeForecasts(
         await database.ReadAsync(cancel, OverrideStore.BuildEntriesAfterQuery(0, entries.Add));
         var overrides = OverrideSet.Empty.With(entries);
         var items = OverrideKinds.All.SelectMany(kind => OverridableItem.All(kind, files.Shipped, overrides));
-        return [.. items.Where(item => item.HasShippedChangedSinceOverride(today)).Select(item => $"{item.Kind.Id}/{item.Key}")];
+        return
+        [
+            .. items
+                .Where(item => item.HasShippedChangedSinceOverride(today))
+                .Select(item => $"{item.Kind.Id}/{item.Key}"),
+        ];
     }
 }

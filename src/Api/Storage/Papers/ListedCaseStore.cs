@@ -19,7 +19,9 @@ public sealed class ListedCaseStore(IDatabase database)
     private static readonly Statement ReadInPeriod = new(
         $"{Candidates} and c.period = $5:text and not exists (select 1 from {CaseRows.ForSystem} p where p.id = c.parent and $2 like p.unit_path || '%')"
     );
-    private static readonly Statement ReadWithoutPeriod = new($"{Candidates} and c.period is null and c.parent is null");
+    private static readonly Statement ReadWithoutPeriod = new(
+        $"{Candidates} and c.period is null and c.parent is null"
+    );
 
     /// <param name="path">the issuer's place in the tree</param>
     /// <param name="day">the date of the paper</param>

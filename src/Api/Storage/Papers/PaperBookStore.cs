@@ -66,5 +66,6 @@ public sealed class PaperBookStore(IDatabase database)
     internal static Task<DateOnly?> ClosedOnAsync(Func<Query[], Task> read, PaperBook book) =>
         read.OneAsync(ReadClosedAt.With(book.Issuer, book.Series, book.Begins), row => row.InstantOrNull(0)?.Day);
 
-    public static Call BuildSetLastNumberCall(PaperBook book, int last) => Put.With(book.Issuer, book.Series, book.Begins, last);
+    public static Call BuildSetLastNumberCall(PaperBook book, int last) =>
+        Put.With(book.Issuer, book.Series, book.Begins, last);
 }

@@ -64,7 +64,10 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
         {
             var added = editions.IsEmpty ? await FindEarlierAsync(cancel) : [];
             added.Add(new(editions.Length + added.Count, name, await StartTimeAsync(cancel)));
-            var packed = SettingStore.BuildSetIfMissingCall(FilesSetting + name, Convert.ToBase64String(Packed.Pack(files)));
+            var packed = SettingStore.BuildSetIfMissingCall(
+                FilesSetting + name,
+                Convert.ToBase64String(Packed.Pack(files))
+            );
             await database.WriteAsync([packed, .. added.Select(BuildAddCall)], cancel);
             editions = await ReadAsync(cancel);
         }

@@ -144,7 +144,10 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         );
         return lines.Length <= size
             ? (OmitRestrictedIfFiltered(lines, filter), null)
-            : (OmitRestrictedIfFiltered(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
+            : (
+                OmitRestrictedIfFiltered(lines[..size], filter),
+                Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number)
+            );
     }
 
     /// <summary>Returns the whole book. It is read in blocks.</summary>
@@ -169,8 +172,10 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     }
 
     // a filtered list omits restricted lines, because a match would reveal their content
-    private static ImmutableArray<BookLine> OmitRestrictedIfFiltered(ImmutableArray<BookLine> lines, PaperFilter filter) =>
-        filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
+    private static ImmutableArray<BookLine> OmitRestrictedIfFiltered(
+        ImmutableArray<BookLine> lines,
+        PaperFilter filter
+    ) => filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
 
     private async Task<ImmutableArray<BookLine>> ReadAsync(
         ReadScope scope,

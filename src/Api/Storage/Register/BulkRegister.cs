@@ -66,7 +66,10 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             cancel
         );
         await database.UpdateStatisticsAsync(cancel);
-        await database.WriteAsync([HeldNumbers.FillFromAllRecordsCall, ReferenceDataCache.BuildInvalidateCall()], cancel);
+        await database.WriteAsync(
+            [HeldNumbers.FillFromAllRecordsCall, ReferenceDataCache.BuildInvalidateCall()],
+            cancel
+        );
         await referenceData.RefreshAsync(cancel);
     }
 

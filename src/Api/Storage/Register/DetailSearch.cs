@@ -14,7 +14,9 @@ public sealed record DetailSearch(string Detail, string Words)
     public static IEnumerable<string> Choices => [.. MemberDetails.KnownIds, AnyCustomColumn];
 
     public static Text LabelOf(string detail) =>
-        detail == AnyCustomColumn ? new("Cột do đơn vị tự đặt", "The office’s own columns") : MemberDetails.LabelOf(detail);
+        detail == AnyCustomColumn
+            ? new("Cột do đơn vị tự đặt", "The office’s own columns")
+            : MemberDetails.LabelOf(detail);
 
     internal bool Matches(DetailValues details) =>
         Detail == AnyCustomColumn

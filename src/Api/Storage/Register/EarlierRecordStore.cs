@@ -63,7 +63,8 @@ public static class EarlierRecordStore
             Concealed.DataOf(record.Kind, record.Data.GetRawText())
         );
 
-    internal static string CauseOf(int import) => string.Create(CultureInfo.InvariantCulture, $"{EnteredCause} {import}");
+    internal static string CauseOf(int import) =>
+        string.Create(CultureInfo.InvariantCulture, $"{EnteredCause} {import}");
 
     private static bool IsByHand(string cause) =>
         cause == SeededCause || cause.StartsWith(EnteredCause, StringComparison.Ordinal);

@@ -137,7 +137,10 @@ public sealed class MemberStore(
     }
 
     /// <summary>Returns the day of an organisation's last congress if its election is not ratified yet; otherwise null.</summary>
-    public async Task<DateOnly?> UnratifiedCongressDayAsync(OrganisationId organisation, CancellationToken cancel = default)
+    public async Task<DateOnly?> UnratifiedCongressDayAsync(
+        OrganisationId organisation,
+        CancellationToken cancel = default
+    )
     {
         if (await LastCongressAsync(organisation, cancel) is not { } congress)
             return null;
@@ -309,7 +312,9 @@ public sealed class MemberStore(
             rows = directory.Find(organisation) is null
                 ? rows.Where(_ => false)
                 : rows.Where(
-                    AccessFilter.Within<PersonRow>(directory.PathPrefixAt(organisation, clock.Today), row => row.UnitPath)
+                    AccessFilter.Within<PersonRow>(directory.PathPrefixAt(organisation, clock.Today), row =>
+                        row.UnitPath
+                    )
                 );
         }
         if (filter.Cells?.ToArray() is { } cells)
@@ -402,7 +407,11 @@ public sealed class MemberStore(
         [
             .. (
                 await db.CasesVisibleTo(ReadScope.ForSystem)
-                    .Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.LowestRestrictedClass && !accessible.Contains(row.Id))
+                    .Where(row =>
+                        ids.Contains(row.Id)
+                        && row.Class >= NeedToKnow.LowestRestrictedClass
+                        && !accessible.Contains(row.Id)
+                    )
                     .Select(row => row.Id)
                     .ToListAsync(cancel)
             ).SelectMany(id => causes[id]),

@@ -78,7 +78,8 @@ public sealed class ProposalStore(IDatabase database)
     public static Task<PersonId> ProposerAsync(ITransaction transaction, long proposal) =>
         transaction.OneAsync(ReadProposer.With(proposal), row => row.Person(0));
 
-    public static Query BuildHasAnswerQuery(long proposal, Action onAnswered) => new(HasAnswer.With(proposal), _ => onAnswered());
+    public static Query BuildHasAnswerQuery(long proposal, Action onAnswered) =>
+        new(HasAnswer.With(proposal), _ => onAnswered());
 
     public static Call BuildAcceptCall(long proposal, PersonId by, string byName, Instant now) =>
         Answer.With(proposal, "accepted", now, by, byName, null);

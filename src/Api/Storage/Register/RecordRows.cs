@@ -72,7 +72,12 @@ public static class RecordRows
     /// Undoes the records that these causes wrote: each is replaced by its predecessor, or annulled. A record that another cause has since
     /// replaced is left alone.
     /// </summary>
-    internal static IEnumerable<Call> BuildUndoCalls(List<RecordLink> rows, HashSet<string> undoneCauses, Instant now, string cause)
+    internal static IEnumerable<Call> BuildUndoCalls(
+        List<RecordLink> rows,
+        HashSet<string> undoneCauses,
+        Instant now,
+        string cause
+    )
     {
         var byId = rows.ToDictionary(row => row.Id);
         foreach (var row in Unreplaced(rows).Where(row => undoneCauses.Contains(row.Cause)))

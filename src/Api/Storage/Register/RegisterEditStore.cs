@@ -62,7 +62,12 @@ public static class RegisterEditStore
         ).Single();
 
     /// <summary>How many members a cell counts on a past day or on any later one.</summary>
-    public static async Task<int> CountMembersSinceAsync(FactLoader loader, OrganisationId cell, DateOnly day, Instant now)
+    public static async Task<int> CountMembersSinceAsync(
+        FactLoader loader,
+        OrganisationId cell,
+        DateOnly day,
+        Instant now
+    )
     {
         var members = 0;
         foreach (var person in await loader.PeopleAtAsync(cell, day))

@@ -83,11 +83,15 @@ public static class RegisterRows
         List<Call> calls = [.. added.Select(MemberCall), PersonCall(currentRecord, directory, now.Day)];
         var before = MemberHistory.AsOf(history, now.Day, now);
         calls.AddRange(MemberConsequences.BuildCalls(before, currentRecord, directory, now.Day));
-        calls.AddRange(HeldNumbers.BuildMemberChangeCalls(MemberHistory.Final(history), MemberHistory.Final(all) ?? currentRecord));
+        calls.AddRange(
+            HeldNumbers.BuildMemberChangeCalls(MemberHistory.Final(history), MemberHistory.Final(all) ?? currentRecord)
+        );
         if (added.Any(row => row.Record.Details.OwnIds.Any()))
             calls.Add(OwnDetailsMark.BuildSetCall());
         if (before is not null && HaveDetailsChanged(before, currentRecord))
-            calls.Add(ReroutingStore.BuildAddCall(new(RoutingChangeKind.Details, null, [currentRecord.Id], new(before.Name))));
+            calls.Add(
+                ReroutingStore.BuildAddCall(new(RoutingChangeKind.Details, null, [currentRecord.Id], new(before.Name)))
+            );
         if (directory.NameOf(currentRecord.Id) is { } storedName && storedName != currentRecord.Name)
             calls.AddRange([
                 RenameHolder.With(currentRecord.Id, currentRecord.Name),

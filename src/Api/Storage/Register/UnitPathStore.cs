@@ -16,7 +16,9 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
         $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1:text"
     );
     private static readonly Statement ReadPersonPaths = PathsIn("persons");
-    private static readonly Statement ReadCellsOnPath = new("select distinct cell from persons where unit_path = $1:text");
+    private static readonly Statement ReadCellsOnPath = new(
+        "select distinct cell from persons where unit_path = $1:text"
+    );
     private static readonly Statement MoveCases = new(
         "update cases set unit_path = $2:text where organisation = $1:int and unit_path <> $2"
     );

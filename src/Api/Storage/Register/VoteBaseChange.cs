@@ -39,7 +39,9 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
             changes.AddRange(cells.Select(cell => new VoteBaseChange(cell, Bodies.CellMeeting, since)));
             changes.AddRange(
                 from seat in seats
-                where seat.Covers(day) && VoterChanges.AffectsCommittee(seat, RecordForSeat(before, day), RecordForSeat(after, day))
+                where
+                    seat.Covers(day)
+                    && VoterChanges.AffectsCommittee(seat, RecordForSeat(before, day), RecordForSeat(after, day))
                 select new VoteBaseChange(seat.Organisation, seat.Body, day)
             );
         }

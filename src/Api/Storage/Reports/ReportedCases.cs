@@ -13,7 +13,11 @@ internal static class ReportedCases
     private const string StoppedResult = "stopped";
 
     /// <summary>Returns null for a case that counts in no report: a restricted or a mistaken one.</summary>
-    public static ReportedCase? Build(CaseState fullState, IEnumerable<CaseEntry> history, DefinitionCatalogue definitions)
+    public static ReportedCase? Build(
+        CaseState fullState,
+        IEnumerable<CaseEntry> history,
+        DefinitionCatalogue definitions
+    )
     {
         var isRestricted = fullState.Class.IsNeedToKnow() || fullState.Circle is not null;
         var isMistaken = fullState.Outcome is CaseEnds.Discarded or ClosingReasons.OpenedByMistake;

@@ -92,7 +92,8 @@ public sealed class CalendarStore(IDatabase database)
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         where d.unit_path >= $1:text and d.unit_path < $2:text
         """;
-    private static readonly string SelectInWorkingDays = $"{SelectUnitDeadlines} and d.working_days is not null and not d.resting";
+    private static readonly string SelectInWorkingDays =
+        $"{SelectUnitDeadlines} and d.working_days is not null and not d.resting";
 
     private static readonly Statement ReadNotInWorkingDays = new($"{SelectUnitDeadlines} and d.working_days is null");
     private static readonly Statement ReadCountingWithin = new(
@@ -151,7 +152,9 @@ public sealed class CalendarStore(IDatabase database)
     )
     {
         var (from, until) = PathsOf(organisation, reference.Directory, today);
-        var counting = day is { } changed ? ReadCountingAcrossDay.With(from, until, changed) : ReadAllCounting.With(from, until);
+        var counting = day is { } changed
+            ? ReadCountingAcrossDay.With(from, until, changed)
+            : ReadAllCounting.With(from, until);
         var moves = new List<DeadlineMove>();
         await database.ReadAsync(cancel, new Query(counting, AddIfMoved));
         return moves;

@@ -65,7 +65,8 @@ public sealed class DefinitionCatalogue
     public bool IsOff(string procedure) => Switches.TryGetValue(procedure, out var order) && order is null;
 
     /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
-    public IEnumerable<Definition> Published => field ??= [.. DefinitionsOf(latestVersionIds.Where(pair => !IsOff(pair.Key)))];
+    public IEnumerable<Definition> Published =>
+        field ??= [.. DefinitionsOf(latestVersionIds.Where(pair => !IsOff(pair.Key)))];
 
     /// <summary>The ids of the spans that run out automatically. They are nobody's work, so they are never overdue.</summary>
     internal IEnumerable<string> AutomaticSpans =>
@@ -89,7 +90,8 @@ public sealed class DefinitionCatalogue
     /// </summary>
     private static Definition? FindEmbedded(string id, Func<string, Definition?> find) =>
         id.IndexOf(ProcedureHead.StepSeparator, StringComparison.Ordinal) is > 0 and var separatorIndex
-        && find(id[..separatorIndex])?.Nodes.GetValueOrDefault(id[(separatorIndex + 1)..])?.Campaign?.Opens is [{ Drawn: { } embedded }]
+        && find(id[..separatorIndex])?.Nodes.GetValueOrDefault(id[(separatorIndex + 1)..])?.Campaign?.Opens
+            is [{ Drawn: { } embedded }]
             ? embedded
             : null;
 

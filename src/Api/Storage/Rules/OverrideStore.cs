@@ -21,7 +21,8 @@ public static class OverrideStore
     );
 
     /// <summary>Reads the entries after a given number.</summary>
-    public static Query BuildEntriesAfterQuery(int last, Action<OverrideEntry> onEntry) => new(Read.With(last), row => onEntry(
+    public static Query BuildEntriesAfterQuery(int last, Action<OverrideEntry> onEntry) =>
+        new(Read.With(last), row => onEntry(
                 new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), ParseJson(row.TextOrNull(5)))
                 {
                     Basis = row.TextOrNull(6) is { } basis

@@ -59,7 +59,8 @@ public sealed class ProcedureUse(
         return groups.Any(group => IsInUseWithin(group, organisation, day));
     }
 
-    public bool IsAnyInUseWithin(OrganisationId organisation, DateOnly day) => IsAnyInUseWithin(_ => true, organisation, day);
+    public bool IsAnyInUseWithin(OrganisationId organisation, DateOnly day) =>
+        IsAnyInUseWithin(_ => true, organisation, day);
 
     /// <summary>Whether a procedure that feeds the figure is in use at the organisation, or anywhere below it.</summary>
     /// <param name="feed">one of <see cref="Procedures.Figures.FigureFeed.All"/></param>

@@ -25,7 +25,10 @@ public sealed record ReferenceData(
     public static readonly DateOnly UnknownFounding = new(2000, 1, 1);
 
     // caches earlier states by their number of entries, for as long as this version is in memory
-    private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> EarlierStates = [];
+    private static readonly ConditionalWeakTable<
+        ReferenceData,
+        ConcurrentDictionary<int, ReferenceData>
+    > EarlierStates = [];
 
     /// <summary>The office's overrides of the shipped content. <see cref="Rules"/> and <see cref="Competence"/> combine both.</summary>
     public OverrideSet Overrides { get; init; } = OverrideSet.Empty;

@@ -152,7 +152,8 @@ public sealed class RegulationStore(IDatabase database)
     public static Call[] BuildRemoveCalls(string id) =>
         [DeleteKept.With(id), Delete.With(id), ReferenceDataCache.BuildInvalidateCall()];
 
-    public static Query BuildReadAllQuery(Action<StoredRegulation> add) => new(ReadAll.With(), row => add(RegulationOf(row)));
+    public static Query BuildReadAllQuery(Action<StoredRegulation> add) =>
+        new(ReadAll.With(), row => add(RegulationOf(row)));
 
     internal static Query BuildReadReadyQuery(Action<StoredRegulation> add) =>
         new(ReadReady.With(), row => add(RegulationOf(row)));

@@ -7,8 +7,10 @@ namespace Procedures.Api.Storage.Schema;
 internal static class ByClass
 {
     /// <summary>Rows that anybody who sees the organisation may know of.</summary>
-    public static readonly string Unrestricted = $"class < {(int)Procedures.Definitions.NeedToKnow.LowestRestrictedClass}";
+    public static readonly string Unrestricted =
+        $"class < {(int)Procedures.Definitions.NeedToKnow.LowestRestrictedClass}";
 
     /// <summary>Restricted rows, which only the people with access may see.</summary>
-    public static readonly string NeedToKnow = $"class >= {(int)Procedures.Definitions.NeedToKnow.LowestRestrictedClass}";
+    public static readonly string NeedToKnow =
+        $"class >= {(int)Procedures.Definitions.NeedToKnow.LowestRestrictedClass}";
 }

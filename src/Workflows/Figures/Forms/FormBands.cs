@@ -42,7 +42,10 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
             .. Joined
                 .Take(1)
                 .Select(first =>
-                    ("joined-before", new Text($"Vào Đảng trước {FormatDate(first)}", $"Joined before {FormatDate(first)}"))
+                    (
+                        "joined-before",
+                        new Text($"Vào Đảng trước {FormatDate(first)}", $"Joined before {FormatDate(first)}")
+                    )
                 ),
             .. Joined.Select(
                 (first, at) =>

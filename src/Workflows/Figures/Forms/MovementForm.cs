@@ -61,7 +61,8 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
     /// Checks whether a figure counts moves between organisations of the province. For the organisation above both, these are not moves.
     /// </summary>
     public static bool IsMoveWithinProvince(string figure) =>
-        IncreaseLines.Concat(DecreaseLines)
+        IncreaseLines
+            .Concat(DecreaseLines)
             .Any(entry => entry.Figure == figure && entry.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
 
     public override IEnumerable<FormRow> Rows(ReportFormContext context) =>
@@ -70,7 +71,8 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
             new(Increase, new("Tăng trong kỳ", "Increase in the period")) { Mark = "B", Sum = Increases },
             .. IncreaseLines.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
             new(Decrease, new("Giảm trong kỳ", "Decrease in the period")) { Mark = "C", Sum = Decreases },
-            .. DecreaseLines.Where(figure => figure.Figure != OtherReasons || context.Shown.Contains(OtherReasons))
+            .. DecreaseLines
+                .Where(figure => figure.Figure != OtherReasons || context.Shown.Contains(OtherReasons))
                 .SelectMany((figure, at) => DecreaseRows(figure.Figure, figure.Name, at)),
             .. context.Shown.Contains(Adjusted)
                 ?
@@ -89,7 +91,11 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
     {
         yield return new(figure, name, 1) { Mark = $"{at + 1}", IsRare = figure == OtherReasons };
         if (figure == Figure.StruckOff)
-            yield return new(StruckOffProbationers, new("Trong đó: đảng viên dự bị", "Of whom: probationary members"), 2);
+            yield return new(
+                StruckOffProbationers,
+                new("Trong đó: đảng viên dự bị", "Of whom: probationary members"),
+                2
+            );
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)

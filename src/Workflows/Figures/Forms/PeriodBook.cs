@@ -135,7 +135,9 @@ public sealed class PeriodBook
     }
 
     private bool BeginsOn(OrganisationId cell, DateOnly day) =>
-        firstDayByCell.TryGetValue(cell, out var known) ? known == day : (firstDayByCell[cell] = facts.Members.FirstKnownDay([cell])) == day;
+        firstDayByCell.TryGetValue(cell, out var known)
+            ? known == day
+            : (firstDayByCell[cell] = facts.Members.FirstKnownDay([cell])) == day;
 
     private OrganisationId GrassrootsOf(MemberMove move) =>
         facts

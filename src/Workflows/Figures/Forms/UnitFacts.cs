@@ -17,7 +17,8 @@ internal sealed class FormTally
     private readonly Dictionary<string, CountedFigure> figures = new(StringComparer.Ordinal);
 
     /// <summary>Sets a line that appears even when it is zero.</summary>
-    public void Set(string figure, long count, bool isKnown, long? of = null) => figures[figure] = new(count, of, isKnown);
+    public void Set(string figure, long count, bool isKnown, long? of = null) =>
+        figures[figure] = new(count, of, isKnown);
 
     /// <summary>Adds to a line that appears only when it counts somebody.</summary>
     public void Add(string figure, bool isKnown, long count = 1) =>

@@ -29,7 +29,12 @@ public static class ReportingUnits
     /// Checks whether a person may maintain an organisation's figures: anyone who may edit its members, and the secretary of a grassroots
     /// cell.
     /// </summary>
-    public static bool MayMaintainFigures(OrganisationId unit, PersonId by, OrganisationDirectory tree, DateOnly today) =>
+    public static bool MayMaintainFigures(
+        OrganisationId unit,
+        PersonId by,
+        OrganisationDirectory tree,
+        DateOnly today
+    ) =>
         RegisterRights.MayEditMembersOf(unit, by, tree, today)
         || tree.PostsOf(by, today).Any(post => post.Organisation == unit && post.Role == Roles.CellSecretary);
 }

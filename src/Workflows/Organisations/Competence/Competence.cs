@@ -46,7 +46,12 @@ public sealed record Competence(
         Named.Any(named => named.Is(organisation, body) && named.DecidesAny);
 
     /// <summary>Creates the competence from a row that lists all bodies, as it is before the first ballot.</summary>
-    internal static Competence CreateByGrade(string @case, ImmutableArray<CompetentBody> named, string state, string basis) =>
+    internal static Competence CreateByGrade(
+        string @case,
+        ImmutableArray<CompetentBody> named,
+        string state,
+        string basis
+    ) =>
         new Competence(@case, null, null, null, named[^1].Organisation, named[^1].Body, named[^1].Rule, state, basis)
         {
             Named = named,

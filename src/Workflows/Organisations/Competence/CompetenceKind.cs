@@ -42,12 +42,21 @@ internal sealed class CompetenceKind : OverrideKind
     }
 
     public override ImmutableArray<Field> BuildForm(string key, JsonElement? currentContent, OverrideContext context) =>
-        new CompetenceForm(key, currentContent is { } content ? CompetenceOverride.Read(content) : null, context).Fields();
+        new CompetenceForm(
+            key,
+            currentContent is { } content ? CompetenceOverride.Read(content) : null,
+            context
+        ).Fields();
 
     public override JsonObject BuildInitialValues(string key, JsonElement currentContent, OverrideContext context) =>
         new CompetenceForm(key, CompetenceOverride.Read(currentContent), context).Fill();
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
+    public override OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    )
     {
         try
         {

@@ -57,7 +57,9 @@ public sealed class CompetenceTable
         (file.Conditions ?? []).Where(words => words.Matters.Contains(matter));
 
     /// <summary>Returns the shipped rows of a matter, split into periods in which they do not change.</summary>
-    internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedPeriodsOf(string matter)
+    internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedPeriodsOf(
+        string matter
+    )
     {
         var rows = shippedRowsByMatter[matter].ToArray();
         DateOnly[] days =
@@ -100,7 +102,8 @@ public sealed class CompetenceTable
     internal bool HasDeciderFor(string matter) => AllRowsOf(matter).Any(row => row.Refused is null);
 
     private Matter CustomMatter(string key) =>
-        overrides.CurrentEntriesOf(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
+        overrides.CurrentEntriesOf(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null)
+            is { } last
         && overridesByNumber[last.Number] is { Vi: { } name } named
             ? new(key, name, named.En ?? name)
             : new(key, key, key);

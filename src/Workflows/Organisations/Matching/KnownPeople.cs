@@ -113,7 +113,8 @@ public sealed class KnownPeople
             near = [];
         var similarLine = 0;
         // a date that agrees or has a typing mistake shares the year, or else the day and month
-        var alike = EntriesWithKey(NameAndYear, YearKey(keys, born)).Union(EntriesWithKey(NameAndBirthday, BirthdayKey(keys, born)));
+        var alike = EntriesWithKey(NameAndYear, YearKey(keys, born))
+            .Union(EntriesWithKey(NameAndBirthday, BirthdayKey(keys, born)));
         foreach (var index in alike.OrderDescending())
         {
             var entry = entries[index];

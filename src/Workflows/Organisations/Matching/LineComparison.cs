@@ -157,7 +157,11 @@ public static class LineComparison
             yield return new(Mark, null, ListedMember.TransferPending);
     }
 
-    private static IEnumerable<FieldChange> ChangesOutsideRecord(ListedMember line, bool hasPersonalId, KnownMember known)
+    private static IEnumerable<FieldChange> ChangesOutsideRecord(
+        ListedMember line,
+        bool hasPersonalId,
+        KnownMember known
+    )
     {
         if (line.CardNumber is { } card && card != known.CardNumber)
             yield return new(CardNumber, known.CardNumber, card);

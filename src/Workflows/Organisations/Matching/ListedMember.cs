@@ -36,7 +36,8 @@ public sealed record ListedMember(
     /// <summary>Creates the first record of a new person. The person is a probationary member unless the list gives another state.</summary>
     /// <param name="probationMonths">the length of probation in months</param>
     public MemberRecord CreateRecord(PersonId person, OrganisationId cell, int probationMonths) =>
-        ApplyTo(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probationMonths) is var record
+        ApplyTo(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probationMonths)
+            is var record
         && record.State == MemberStates.Out
             ? MemberRules.WithDerivedDates(record, record with { State = MemberStates.Probationary }, probationMonths)
             : record;

@@ -45,7 +45,8 @@ public sealed record ListedOrganisation(
     /// <summary>Returns the organisation updated from the list. Its parent, type, kind and flags change from the given day.</summary>
     public Organisation ApplyTo(Organisation known, OrganisationId? parent, DateOnly from, Instant now)
     {
-        var renamed = !SameWords.AreEqual(known.Name, Name) || (NameEn is not null && !SameWords.AreEqual(known.NameEn, NameEn));
+        var renamed =
+            !SameWords.AreEqual(known.Name, Name) || (NameEn is not null && !SameWords.AreEqual(known.NameEn, NameEn));
         var flags = known.Flags;
         if (Flags is { IsEmpty: false } named)
         {

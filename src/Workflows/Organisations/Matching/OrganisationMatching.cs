@@ -100,7 +100,12 @@ public sealed class OrganisationMatching
                         ? Compare(lines[index], directory.Get(found), ParentOf(index))
                         : new(
                             RowState.New,
-                            lines[index].CreateOrganisation(found, ParentOf(index)!.Value, directory.Get(directory.Root).Founded),
+                            lines[index]
+                                .CreateOrganisation(
+                                    found,
+                                    ParentOf(index)!.Value,
+                                    directory.Get(directory.Root).Founded
+                                ),
                             []
                         )
                 );
@@ -187,7 +192,8 @@ public sealed class OrganisationMatching
             return null;
         if (line.Parent is not { } parent)
             return matches[index] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
-        return lineIndexByCode.TryGetValue(parent, out var above) && above != index && matches[above].Id is { } placed ? placed
+        return lineIndexByCode.TryGetValue(parent, out var above) && above != index && matches[above].Id is { } placed
+                ? placed
             : byCode.TryGetValue(parent, out var id) ? id
             : directory.Root;
     }

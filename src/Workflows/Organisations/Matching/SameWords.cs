@@ -6,7 +6,8 @@ namespace Procedures.Organisations.Matching;
 /// </summary>
 public static class SameWords
 {
-    public static bool AreEqual(string? a, string? b) => string.Equals(Normalize(a), Normalize(b), StringComparison.Ordinal);
+    public static bool AreEqual(string? a, string? b) =>
+        string.Equals(Normalize(a), Normalize(b), StringComparison.Ordinal);
 
     /// <summary>The form in which spellings are compared.</summary>
     public static string Normalize(string? text)

@@ -5,7 +5,11 @@ public static class Counted
 {
     /// <summary>The first day up to today on which no cell counts a member; null when there is none.</summary>
     /// <param name="rows">the member's history, in the order in which it was written</param>
-    public static DateOnly? FirstDayWithoutCell(IReadOnlyList<MemberRow> rows, OrganisationDirectory directory, Instant now)
+    public static DateOnly? FirstDayWithoutCell(
+        IReadOnlyList<MemberRow> rows,
+        OrganisationDirectory directory,
+        Instant now
+    )
     {
         DateOnly? countedUntil = null;
         foreach (var (record, from, to) in MemberHistory.KnownStretches(rows, now))

@@ -155,7 +155,10 @@ public static class MemberAmendments
             return BuildDecision(
                 before,
                 after,
-                [.. ReopenPosts(postsLeftBehind, after, facts), .. postsInNewCell.Select(post => post.EndedBefore(day))],
+                [
+                    .. ReopenPosts(postsLeftBehind, after, facts),
+                    .. postsInNewCell.Select(post => post.EndedBefore(day)),
+                ],
                 DescribeUndo(name, day),
                 facts
             );

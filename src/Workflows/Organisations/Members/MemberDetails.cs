@@ -60,7 +60,9 @@ public static class MemberDetails
 
     /// <summary>An office's own detail has its title in both languages.</summary>
     public static Text LabelOf(string id) =>
-        IsCustom(id) ? new(id[CustomPrefix.Length..]) : Known.FirstOrDefault(detail => detail.Id == id)?.Label ?? new(id);
+        IsCustom(id)
+            ? new(id[CustomPrefix.Length..])
+            : Known.FirstOrDefault(detail => detail.Id == id)?.Label ?? new(id);
 
     /// <summary>Returns each id once: the known details in their order, then the office's own by title.</summary>
     public static IEnumerable<string> Sort(IEnumerable<string> ids) =>

@@ -12,7 +12,11 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> periods)
     public ImmutableArray<MemberStretch> Stretches => periods;
 
     public static MemberTimeline From(IReadOnlyList<MemberRow> rows, Instant now) =>
-        new([.. MemberHistory.KnownStretches(rows, now).Select(known => new MemberStretch(known.Record, known.From, known.To))]);
+        new([
+            .. MemberHistory
+                .KnownStretches(rows, now)
+                .Select(known => new MemberStretch(known.Record, known.From, known.To)),
+        ]);
 
     public MemberRecord? On(DateOnly day) =>
         periods.FirstOrDefault(period => period.From <= day && !(period.To < day))?.Record;

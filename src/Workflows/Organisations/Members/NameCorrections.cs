@@ -12,7 +12,11 @@ public static class NameCorrections
     /// <param name="isByCase">
     /// whether a case wrote a row; a case only corrects names, though not before its first day
     /// </param>
-    public static MemberRow? FindCorrectionSince(IReadOnlyList<MemberRow> rows, Instant knownAt, Func<MemberRow, bool> isByCase)
+    public static MemberRow? FindCorrectionSince(
+        IReadOnlyList<MemberRow> rows,
+        Instant knownAt,
+        Func<MemberRow, bool> isByCase
+    )
     {
         if (MemberHistory.RowAsOf(rows, knownAt.Day, knownAt) is not { } first)
             return null;

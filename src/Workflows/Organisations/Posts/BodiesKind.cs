@@ -96,7 +96,12 @@ internal sealed class BodiesKind : OverrideKind
         };
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
+    public override OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    )
     {
         var form = new RuleFormValues(typed);
         if (currentContent is null)
@@ -104,7 +109,9 @@ internal sealed class BodiesKind : OverrideKind
         var name = form.TextOf(Vi)!;
         // an office adds a body so that it can vote, so workflows may name it
         var body = (
-            currentContent is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
+            currentContent is { } content
+                ? PostBook.Read<BodyKind>(content)
+                : new BodyKind(key, name, name, [], Drawn: true)
         ) with
         {
             Vi = name,

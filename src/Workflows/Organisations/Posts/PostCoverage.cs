@@ -69,7 +69,9 @@ public sealed record PostCoverage(int Units, int Without)
                 place switch
                 {
                     "decider" => competence?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsDefault)?.Decider,
-                    "proposer" => competence?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsDefault)?.Proposer,
+                    "proposer" => competence
+                        ?.Find(matter, cell.Id, on, directory, CompetenceTargets.IsDefault)
+                        ?.Proposer,
                     _ => directory.Place(place, cell.Id, on),
                 }
             )

@@ -131,7 +131,12 @@ internal sealed class PostsKind : OverrideKind
         };
     }
 
-    public override OverrideContent Read(string key, JsonElement typed, JsonElement? currentContent, OverrideContext context)
+    public override OverrideContent Read(
+        string key,
+        JsonElement typed,
+        JsonElement? currentContent,
+        OverrideContext context
+    )
     {
         var form = new RuleFormValues(typed);
         if (currentContent is null)

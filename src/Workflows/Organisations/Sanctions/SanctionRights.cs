@@ -49,5 +49,6 @@ public static class SanctionRights
 
     /// <summary>Checks whether this level of access allows reading the sanction.</summary>
     public static bool MayRead(this SanctionVisibility visibility, RegisterRecord sanction, DateOnly today) =>
-        visibility == SanctionVisibility.All || visibility == SanctionVisibility.InForce && Sanctions.IsInForce(sanction, today);
+        visibility == SanctionVisibility.All
+        || visibility == SanctionVisibility.InForce && Sanctions.IsInForce(sanction, today);
 }

@@ -56,7 +56,9 @@ public static class Sanctions
         Latest(
             sanctions
                 .Where(record => record.Counts && GradeOf(record) is Removal or Warning or Reprimand)
-                .Select(record => DecidedOn(record).AddMonths(months(BadgeDelayRulePrefix + GradeOf(record), DecidedOn(record))))
+                .Select(record =>
+                    DecidedOn(record).AddMonths(months(BadgeDelayRulePrefix + GradeOf(record), DecidedOn(record)))
+                )
         );
 
     /// <summary>The last day on which the person gets no higher post. The bar runs from the sanction's entry into force.</summary>
@@ -68,7 +70,9 @@ public static class Sanctions
             sanctions
                 .Where(sanction => sanction.Counts && GradeOf(sanction) is Removal or Warning or Reprimand)
                 .Select(sanction =>
-                    sanction.From.AddMonths(months(PromotionBarRulePrefix + GradeOf(sanction), sanction.From)).AddDays(-1)
+                    sanction
+                        .From.AddMonths(months(PromotionBarRulePrefix + GradeOf(sanction), sanction.From))
+                        .AddDays(-1)
                 )
         );
 

@@ -56,7 +56,11 @@ public sealed class WorkflowMerge
         var nonConflicting = changes.Where(change =>
             !conflicts.Any(conflict => ChangePaths.Contains(conflict.Change.Path, change.Path))
         );
-        return DefinitionChanges.Describe(nonConflicting, (side == MergeSide.Office ? office : update).ToDefinition(), context);
+        return DefinitionChanges.Describe(
+            nonConflicting,
+            (side == MergeSide.Office ? office : update).ToDefinition(),
+            context
+        );
     }
 
     /// <summary>Returns the merged workflow. It has the id and number of the office's version.</summary>
@@ -78,7 +82,9 @@ public sealed class WorkflowMerge
             DescribeChoice(conflict, MergeSide.Update),
             DescribeChoice(conflict, MergeSide.Office),
             hasOneValue
-                ? ChangeWords.InBothLanguages(context, words => words.DescribeValues(origin, conflict.Versions.Office).First)
+                ? ChangeWords.InBothLanguages(context, words =>
+                    words.DescribeValues(origin, conflict.Versions.Office).First
+                )
                 : null
         );
     }
@@ -99,7 +105,9 @@ public sealed class WorkflowMerge
         var value = ChangeWords.InBothLanguages(context, words => words.DescribeValues(chosen, other).First);
         if (!conflict.IsExit || other is null || Exits.InsertionAt(origin, chosen) is null)
             return value;
-        var next = ChangeWords.InBothLanguages(context, words => words.StepNames(other.Workflow, Exits.TargetsOf(other)));
+        var next = ChangeWords.InBothLanguages(context, words =>
+            words.StepNames(other.Workflow, Exits.TargetsOf(other))
+        );
         return new($"{value.Vi}, rồi đến {next.Vi}", $"{value.En}, and then {next.En}");
     }
 
@@ -107,7 +115,9 @@ public sealed class WorkflowMerge
     {
         if (changes is [])
             return new("giữ lại, vì có đường nối mới dẫn tới", "keep it, because a new connection leads to it");
-        var details = ChangeWords.InBothLanguages(context, words => string.Join("; ", changes.Select(words.DescribeAsPhrase)));
+        var details = ChangeWords.InBothLanguages(context, words =>
+            string.Join("; ", changes.Select(words.DescribeAsPhrase))
+        );
         return new($"giữ lại ({details.Vi})", $"keep it ({details.En})");
     }
 }

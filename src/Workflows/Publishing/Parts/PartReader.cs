@@ -177,7 +177,8 @@ internal sealed class PartReader
         var isStep = owner.ShapeName == "step";
         foreach (var (name, value) in source.Properties)
         {
-            var property = isStep && name == Outline.LeadsTo ? ExitsProperty : shape.Find(name) ?? new(name, Shapes.Anything);
+            var property =
+                isStep && name == Outline.LeadsTo ? ExitsProperty : shape.Find(name) ?? new(name, Shapes.Anything);
             var isTechnical = property.IsUnread && !NoteProperties.Contains(property.Name) || name.StartsWith('$');
             // A step's name is skipped, because the outline has copied it to metadata.displayText if that was empty.
             if (isTechnical || isStep && property.Name == "name")

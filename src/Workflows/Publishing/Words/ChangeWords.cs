@@ -18,7 +18,9 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         var part = change.Part;
         if (part.IsStep && (change.Before is null || change.After is null))
             return change.After is null ? DescribeRemovedStep(part) : DescribeAddedStep(part);
-        return part.Step is { } step ? $"{TitleOf(step)}: {DescribeAsPhrase(change)}." : $"{DescribeAsPhrase(change).UpperFirst()}.";
+        return part.Step is { } step
+            ? $"{TitleOf(step)}: {DescribeAsPhrase(change)}."
+            : $"{DescribeAsPhrase(change).UpperFirst()}.";
     }
 
     /// <summary>Says where a change is, without its values: "Bước 3 “Thẩm định”: hạn".</summary>
@@ -45,12 +47,25 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
         var name = words.NameOf(part);
         var phrase = (before, after) switch
         {
-            _ when isOrder => DescribeReplacement(language.Say($"thứ tự của {name}", $"order of {name}"), before, after),
-            _ when part.Parent?.Form == PartForm.Items && (before is null || after is null) => DescribeItemChange(before, after),
-            _ when part.Form == PartForm.Texts && DescribeTextListChange(before, after) is { } texts => $"{name}: {texts}",
-            _ when part.Key == PartReader.ReminderPlan && DescribeReminderChanges(before, after) is { } reminders => reminders,
-            ({ }, { }) when part.Key == PartReader.Duration && DescribeDurationChange(before, after) is { } duration => duration,
-            (null, { Key: "deadline" }) when after[PartReader.Duration] is { } length => DescribeNewDeadline(after, length),
+            _ when isOrder => DescribeReplacement(
+                language.Say($"thứ tự của {name}", $"order of {name}"),
+                before,
+                after
+            ),
+            _ when part.Parent?.Form == PartForm.Items && (before is null || after is null) => DescribeItemChange(
+                before,
+                after
+            ),
+            _ when part.Form == PartForm.Texts && DescribeTextListChange(before, after) is { } texts =>
+                $"{name}: {texts}",
+            _ when part.Key == PartReader.ReminderPlan && DescribeReminderChanges(before, after) is { } reminders =>
+                reminders,
+            ({ }, { }) when part.Key == PartReader.Duration && DescribeDurationChange(before, after) is { } duration =>
+                duration,
+            (null, { Key: "deadline" }) when after[PartReader.Duration] is { } length => DescribeNewDeadline(
+                after,
+                length
+            ),
             ({ Key: "deadline" }, null) when before[PartReader.Duration] is { } length => language.Say(
                 $"không còn hạn (trước là {words.ValueOf(length)})",
                 $"no longer has a deadline (it was {words.ValueOf(length)})"
@@ -168,7 +183,9 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
 
     private string? DescribeReminderChanges(WorkflowPart? before, WorkflowPart? after)
     {
-        var changes = words.ReminderWordsFor((after ?? before)!).DescribeChanges(words.RemindersOf(before), words.RemindersOf(after));
+        var changes = words
+            .ReminderWordsFor((after ?? before)!)
+            .DescribeChanges(words.RemindersOf(before), words.RemindersOf(after));
         return string.Join("; ", changes.Select(change => change.In(language))) is { Length: > 0 } rows ? rows : null;
     }
 

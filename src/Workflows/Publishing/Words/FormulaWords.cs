@@ -103,7 +103,10 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
             JsonValueKind.False => language.Say("không", "no"),
             JsonValueKind.Number when value.TryGetDecimal(out var number) => FormatNumber(number),
             JsonValueKind.String => $"“{paths.OptionOf(path, value.GetString()!).In(language)}”",
-            JsonValueKind.Array => string.Join(", ", value.EnumerateArray().Select(item => DescribeLiteral(item, path))),
+            JsonValueKind.Array => string.Join(
+                ", ",
+                value.EnumerateArray().Select(item => DescribeLiteral(item, path))
+            ),
             JsonValueKind.Object => $"({DescribeProperties(value, inner => DescribeLiteral(inner))})",
             _ => value.ToString(),
         };
@@ -159,7 +162,10 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
     }
 
     private string DescribeProperties(JsonElement owner, Func<JsonElement, string> describe) =>
-        string.Join(", ", owner.EnumerateObject().Select(pair => $"{DescribeReference(pair.Name)}: {describe(pair.Value)}"));
+        string.Join(
+            ", ",
+            owner.EnumerateObject().Select(pair => $"{DescribeReference(pair.Name)}: {describe(pair.Value)}")
+        );
 
     private string Fill(Text pattern, string[] operands)
     {

@@ -193,7 +193,9 @@ internal sealed class PartWords(ChangeContext context, Language language)
             return place;
         if (setting.Key is "is" or "then" or "class")
             return text;
-        return NameOfValue(setting, text) is { } name ? $"“{name.In(language)}”" : FormulaWordsFor(part).DescribeReference(text);
+        return NameOfValue(setting, text) is { } name
+            ? $"“{name.In(language)}”"
+            : FormulaWordsFor(part).DescribeReference(text);
     }
 
     private string WordsOf(WorkflowPart part) => new Text(part["vi"]?.Text ?? "", part["en"]?.Text).In(language);

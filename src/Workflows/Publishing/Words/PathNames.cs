@@ -94,7 +94,10 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
         if (names.Length > 1 && FieldsOf(names[0]) is { IsEmpty: false } fields)
             return NamedField.FindIn(fields, names.AsSpan(1));
         var ownerFields = FieldsOf(Owner);
-        return NamedField.FindIn([.. rows?.Fields ?? [], .. ownerFields, .. ownerFields.SelectMany(field => field.Fields)], names);
+        return NamedField.FindIn(
+            [.. rows?.Fields ?? [], .. ownerFields, .. ownerFields.SelectMany(field => field.Fields)],
+            names
+        );
     }
 
     /// <summary>The name of a step, an interrupt or a span.</summary>

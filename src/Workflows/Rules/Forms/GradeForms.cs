@@ -36,7 +36,8 @@ internal static class RowIdentity
                 row.TextOf(PreviousIdField)
                     ?? Slug.Create(
                         row.TextOf(name)!,
-                        ids.Concat(reserved).Concat(rows.Select(other => other.TextOf(PreviousIdField)).OfType<string>())
+                        ids.Concat(reserved)
+                            .Concat(rows.Select(other => other.TextOf(PreviousIdField)).OfType<string>())
                     )
             );
         }
@@ -138,7 +139,9 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                         Modes[ModeOptions.Index().First(mode => mode.Item.Id == row.TextOf("accumulates")).Index],
                         row.TextOf("toPropose"),
                         shortName,
-                        shortName is null ? null : RowIdentity.EnglishNameOf(shortName, before?.ShortVi, before?.ShortEn)
+                        shortName is null
+                            ? null
+                            : RowIdentity.EnglishNameOf(shortName, before?.ShortVi, before?.ShortEn)
                     );
                 }
             ),
@@ -202,7 +205,12 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                 {
                     var before = current?.Bands.FirstOrDefault(band => band.Id == ids[index]);
                     var vi = row.TextOf("vi")!;
-                    return new Band(ids[index], vi, RowIdentity.EnglishNameOf(vi, before?.Vi, before?.En), row.Number("from"));
+                    return new Band(
+                        ids[index],
+                        vi,
+                        RowIdentity.EnglishNameOf(vi, before?.Vi, before?.En),
+                        row.Number("from")
+                    );
                 }
             ),
         ]);

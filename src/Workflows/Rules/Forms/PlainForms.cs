@@ -50,7 +50,10 @@ internal sealed class DurationForm : RuleForm<DurationRule>
 
     protected override DurationRule Read(RuleFormValues typed, DurationRule? current) =>
         new(
-            new(typed.IsYes("before") ? -typed.WholeNumber("amount") : typed.WholeNumber("amount"), UnitOf(typed.TextOf("unit"))),
+            new(
+                typed.IsYes("before") ? -typed.WholeNumber("amount") : typed.WholeNumber("amount"),
+                UnitOf(typed.TextOf("unit"))
+            ),
             current?.CountedFrom,
             current?.ChosenBy
         );

@@ -118,7 +118,10 @@ internal static class RecordFigureForm
     {
         if (row.TextOf(input) is not { } fieldName)
             return null;
-        if (candidates.FirstOrDefault(field => field.Vi.Equals(fieldName, StringComparison.OrdinalIgnoreCase)) is { } found)
+        if (
+            candidates.FirstOrDefault(field => field.Vi.Equals(fieldName, StringComparison.OrdinalIgnoreCase)) is
+            { } found
+        )
             return found.Id;
         var names = string.Join(", ", candidates.Select(field => $"“{field.Vi}”"));
         throw names.Length == 0

@@ -90,7 +90,10 @@ internal readonly record struct RuleFormValues(JsonElement Data, string Path = "
     public ImmutableArray<RuleFormValues> Rows(string field)
     {
         var parentPath = Path;
-        return [.. Data.ItemsOf(field).Select((row, index) => new RuleFormValues(row, $"{parentPath}{field}[{index}]."))];
+        return
+        [
+            .. Data.ItemsOf(field).Select((row, index) => new RuleFormValues(row, $"{parentPath}{field}[{index}].")),
+        ];
     }
 
     public RuleInputException ErrorAt(string field, string vi, string en) => new(Path + field, vi, en);

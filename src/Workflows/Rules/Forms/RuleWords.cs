@@ -128,7 +128,10 @@ internal static class RuleWords
     /// Returns the post@place options for a rule: those that any rule already uses, the common ones, the office's own
     /// posts, and the current values.
     /// </summary>
-    public static ImmutableArray<FieldOption> PostOptions(RuleFormContext context, params IEnumerable<string?> current) =>
+    public static ImmutableArray<FieldOption> PostOptions(
+        RuleFormContext context,
+        params IEnumerable<string?> current
+    ) =>
         [
             .. context
                 .Rules.All.SelectMany(value =>
@@ -173,5 +176,6 @@ internal static class RuleWords
             [] => new(who),
         };
 
-    private static Text PlaceLabel(string place) => Places.All.FirstOrDefault(entry => entry.Id == place).Name ?? new(place);
+    private static Text PlaceLabel(string place) =>
+        Places.All.FirstOrDefault(entry => entry.Id == place).Name ?? new(place);
 }

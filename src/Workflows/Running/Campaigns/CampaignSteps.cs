@@ -159,7 +159,10 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         if (end.Campaign is not null && FindCountingCampaign(end.Campaign) is null)
             return Accept(Nothing);
         // a campaign ends only the cases that it opened and that no other campaign needs
-        if (FindCountingCampaign(end.Campaign) is { } parent && (AdopterOf(parent) is not null || State.CountedBy().Length > 1))
+        if (
+            FindCountingCampaign(end.Campaign) is { } parent
+            && (AdopterOf(parent) is not null || State.CountedBy().Length > 1)
+        )
         {
             Leave(parent);
             return Accept(Nothing);

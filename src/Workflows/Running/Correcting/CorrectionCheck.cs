@@ -70,7 +70,11 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var newEffects = CreateRunAsOf(corrected, entry).CorrectionCheck.EffectsOf(done.Step);
         var removed = EffectsMissingFrom(oldEffects, from: newEffects);
         var added = EffectsMissingFrom(newEffects, from: oldEffects);
-        var subjectEffects = CorrectSubject(sent, [.. removed.OfType<MemberEffect>()], [.. added.OfType<MemberEffect>()]);
+        var subjectEffects = CorrectSubject(
+            sent,
+            [.. removed.OfType<MemberEffect>()],
+            [.. added.OfType<MemberEffect>()]
+        );
 
         // a date of birth can decide something, but a name cannot
         var subject = State.Subject with { Facts = SubjectCorrections.Apply(State.Subject, subjectEffects).Facts };
@@ -90,7 +94,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// Checks the corrected form as the step would have, and returns the complete form. Refuses a form without a
     /// change.
     /// </summary>
-    internal (JsonElement Data, Settled? Settled, string[] ChangedIds) ReadCorrectedForm(SentForm sent, JsonElement typed)
+    internal (JsonElement Data, Settled? Settled, string[] ChangedIds) ReadCorrectedForm(
+        SentForm sent,
+        JsonElement typed
+    )
     {
         var entry = sent.Entry;
         var done = sent.Done;

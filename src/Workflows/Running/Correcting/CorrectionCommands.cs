@@ -77,5 +77,6 @@ public sealed record CorrectPaper(string Code, string Number, string? Wrong, str
     /// <summary>The paper's date. Null: the latest paper with this number is meant.</summary>
     public DateOnly? Date { get; init; }
 
-    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Papers.Any(paper => paper.Matches(Code, Number, Date));
+    public override bool RefersOnlyToItemsIn(CaseState seen) =>
+        seen.Papers.Any(paper => paper.Matches(Code, Number, Date));
 }

@@ -33,7 +33,11 @@ internal sealed class Corrections(Run run) : RunPart(run)
         if (rights.RefusalToCorrect(correct.Step) is { } refusal)
             return Decision.Refuse(refusal);
         var sent = rights.FindSentForm(correct.Step)!;
-        var typed = Run.CorrectionCheck.WithAttendees(sent, FormFields.Overlay(sent.Data, correct.Data), followed: null);
+        var typed = Run.CorrectionCheck.WithAttendees(
+            sent,
+            FormFields.Overlay(sent.Data, correct.Data),
+            followed: null
+        );
         if (correct.IsPreview)
         {
             Emit(

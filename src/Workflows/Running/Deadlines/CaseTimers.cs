@@ -77,7 +77,13 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
             if (automaticSpan.Until.IsEmpty)
                 Emit(new DeadlineEnded(deadline.Id, deadline.Of, deadline.Due, 0, null));
             else
-                Emit(new DeadlineChanged(Run.Counting.ScheduleNextTimer(deadline with { Passed = true }), "reached", null));
+                Emit(
+                    new DeadlineChanged(
+                        Run.Counting.ScheduleNextTimer(deadline with { Passed = true }),
+                        "reached",
+                        null
+                    )
+                );
             return;
         }
         if (

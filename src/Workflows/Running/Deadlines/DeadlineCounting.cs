@@ -184,7 +184,13 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         var excusedUntil = deadline.ExcusedUntil is { } former
             ? Calendar.AddWorkingDays(former, pausedDays)
             : (DateOnly?)null;
-        var counted = ComputeDueDate(resumed with { RestedFor = deadline.RestedFor + pausedDays, ExcusedUntil = excusedUntil });
+        var counted = ComputeDueDate(
+            resumed with
+            {
+                RestedFor = deadline.RestedFor + pausedDays,
+                ExcusedUntil = excusedUntil,
+            }
+        );
         return counted.Due == deadline.Due ? counted : RestartReminders(counted);
     }
 }

@@ -207,7 +207,9 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         var span = Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of);
         var handlers = item is null ? Run.Routing.Assignees(span?.Who ?? []) : DeadlineReminders.AssigneesOf(item);
         var name = span?.Name ?? Definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
-        var to = Recipient.FromAssigneesAsHandlers(handlers.Where(assignee => readers?.Contains(assignee.Person) != false));
+        var to = Recipient.FromAssigneesAsHandlers(
+            handlers.Where(assignee => readers?.Contains(assignee.Person) != false)
+        );
         if (to.IsEmpty)
             return;
         if (readers is null)

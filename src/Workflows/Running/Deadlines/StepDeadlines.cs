@@ -184,7 +184,11 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Passed = false,
         };
         Emit(
-            new DeadlineChanged(Run.Counting.RestartReminders(Run.Counting.ComputeDueDate(extended)), "extended", extend.Reason)
+            new DeadlineChanged(
+                Run.Counting.RestartReminders(Run.Counting.ComputeDueDate(extended)),
+                "extended",
+                extend.Reason
+            )
         );
         return Accept(Nothing);
     }

@@ -162,7 +162,11 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             $"From the province’s paper no. {number} of {day.Print()}, signed by {signer}."
         );
         if (!needsGrade || grade is null)
-            return new(chosen.Id, source) { PrintsNothing = true, Brings = ReceivedPaperEvents(context, chosen, number, day) };
+            return new(chosen.Id, source)
+            {
+                PrintsNothing = true,
+                Brings = ReceivedPaperEvents(context, chosen, number, day),
+            };
 
         var explanation = new Text(
             $"{grade.Name.Vi.UpperFirst()}. {source.Vi}",
@@ -192,7 +196,12 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
     /// Records the province's paper in place of the one that the step would issue, so that later steps can cite it and
     /// the dossier has it.
     /// </summary>
-    private ImmutableArray<CaseEvent> ReceivedPaperEvents(StepContext context, Outcome chosen, string number, DateOnly day)
+    private ImmutableArray<CaseEvent> ReceivedPaperEvents(
+        StepContext context,
+        Outcome chosen,
+        string number,
+        DateOnly day
+    )
     {
         if (Original.Issues is not { } document || chosen.Id != DocumentStep.Issued)
             return [];

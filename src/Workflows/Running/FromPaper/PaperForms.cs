@@ -20,7 +20,11 @@ internal static class PaperForms
     {
         var hasDay = step.EventDate is not null || step.Issues is { Rows: not null, DateField: not null };
         if (!hasDay)
-            step = step with { Fields = [.. step.Fields.Where(field => field.Id != DayField.Id), DayField], EventDate = DayField.Id };
+            step = step with
+            {
+                Fields = [.. step.Fields.Where(field => field.Id != DayField.Id), DayField],
+                EventDate = DayField.Id,
+            };
         var namesRead = NamesReadIn(definition);
         return step with { Fields = [.. step.Fields.Select(AdaptField)] };
 

@@ -82,7 +82,9 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         var decision = Engine.Decide(state, definition, facts, command, now);
         if (decision is Needs needs)
             throw new FactMissing(needs.Keys);
-        var after = decision is Accepted accepted ? accepted.State : AdvanceDespiteErrors(state, item, step, outcome, command);
+        var after = decision is Accepted accepted
+            ? accepted.State
+            : AdvanceDespiteErrors(state, item, step, outcome, command);
         if (after is { IsClosed: true })
             return null;
         papers.AddRange(needed);
@@ -135,7 +137,13 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         return JsonSerializer.SerializeToElement(filled);
     }
 
-    private Offer AdaptOffer(Offer offer, JsonElement initial, PaperAuthor[] authors, Outcome[] outcomes, bool isParallel)
+    private Offer AdaptOffer(
+        Offer offer,
+        JsonElement initial,
+        PaperAuthor[] authors,
+        Outcome[] outcomes,
+        bool isParallel
+    )
     {
         var author = new Field(PaperEntry.DoneBy, FieldType.Member, new("Người đã làm", "Done by")) { Required = true };
         IEnumerable<FieldOption> results =
@@ -160,7 +168,10 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         );
         return offer with
         {
-            Step = offer.Step with { Fields = [author with { OptionsFrom = PaperEntry.DoneBy }, .. stepFields, outcome] },
+            Step = offer.Step with
+            {
+                Fields = [author with { OptionsFrom = PaperEntry.DoneBy }, .. stepFields, outcome],
+            },
             Options = offer.Options.SetItem(PaperEntry.DoneBy, [.. people]),
             Prefill = initial,
             NotAsked = offer.NotAsked.Remove(PaperConfirmation.Id),

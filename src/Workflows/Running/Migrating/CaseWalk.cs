@@ -80,7 +80,10 @@ internal sealed class CaseWalk
     {
         var tokens = run.State.Tokens.Values.Where(token => token.Host is null).ToArray();
         var scopes = run.State.Scopes.Values.ToLookup(forkOf);
-        var forks = passed.Select(node => node.Id).Where(Definition.Forks.OpensScope).Union(scopes.Select(fork => fork.Key));
+        var forks = passed
+            .Select(node => node.Id)
+            .Where(Definition.Forks.OpensScope)
+            .Union(scopes.Select(fork => fork.Key));
         return forks.Where(IsRegrouped);
 
         bool IsRegrouped(string fork)

@@ -133,7 +133,9 @@ internal sealed class RecordedForms(Run run, Definition currentVersion)
 
     private static IEnumerable<DossierLine> UncheckedPapers(Run run, HumanStep step, string outcome, IValues values) =>
         step
-            .Dossier.Where(line => line.Outcomes.Contains(outcome) && !run.Definition.CreatesPaper(step, outcome, line.Code))
+            .Dossier.Where(line =>
+                line.Outcomes.Contains(outcome) && !run.Definition.CreatesPaper(step, outcome, line.Code)
+            )
             .Where(line => run.State.Dossier.GetValueOrDefault(line.Code)?.State != DossierState.Checked)
             .Select(line => run.Definition.DossierLine(line.Code))
             .OfType<DossierLine>()

@@ -8,7 +8,8 @@ public sealed record CancelPaper(string Code, string Number, string Reason) : Co
     /// <summary>The paper's date. Null: the latest paper with this number is meant.</summary>
     public DateOnly? Date { get; init; }
 
-    public override bool RefersOnlyToItemsIn(CaseState seen) => seen.Papers.Any(paper => paper.Matches(Code, Number, Date));
+    public override bool RefersOnlyToItemsIn(CaseState seen) =>
+        seen.Papers.Any(paper => paper.Matches(Code, Number, Date));
 }
 
 /// <summary>Whether an entry has changed nothing but its own case: a boolean.</summary>

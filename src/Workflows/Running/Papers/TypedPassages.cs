@@ -34,7 +34,10 @@ internal static class TypedPassages
         var passages = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var (id, text) in typed)
         {
-            if (FieldConversion.Clean(JsonSerializer.SerializeToElement(text), keepLineBreaks: true) is { Length: > 0 } clean)
+            if (
+                FieldConversion.Clean(JsonSerializer.SerializeToElement(text), keepLineBreaks: true) is
+                { Length: > 0 } clean
+            )
                 passages[id] = clean;
         }
         var blanks = passages.Keys.Count(BlankIds.IsOfBlank);

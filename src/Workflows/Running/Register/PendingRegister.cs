@@ -16,7 +16,10 @@ internal enum CheckedOn
 /// <summary>The register as the effects of this decision leave it, before anything is stored.</summary>
 internal sealed class PendingRegister(Run run) : RunPart(run)
 {
-    private ImmutableDictionary<PersonId, MemberRecord> changedMembers = ImmutableDictionary<PersonId, MemberRecord>.Empty;
+    private ImmutableDictionary<PersonId, MemberRecord> changedMembers = ImmutableDictionary<
+        PersonId,
+        MemberRecord
+    >.Empty;
     private ImmutableList<NotedRecord> pendingRecords = [];
 
     /// <param name="Replaced">the id of the record that it replaces</param>
@@ -237,7 +240,9 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     /// <summary>Returns the records of a kind, including the changes of this step.</summary>
     internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         [
-            .. Facts.Records(kind, person, organisation).Where(row => pendingRecords.All(noted => noted.Replaced != row.Id)),
+            .. Facts
+                .Records(kind, person, organisation)
+                .Where(row => pendingRecords.All(noted => noted.Replaced != row.Id)),
             .. pendingRecords
                 .Where(noted =>
                     noted.Person == person

@@ -269,7 +269,8 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     {
         if (
             rest.Split('.', 2) is not [var step, var field]
-            || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } stepClass } && stepClass.IsNeedToKnow()
+            || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } stepClass }
+                && stepClass.IsNeedToKnow()
             || Run.Periods.EarlierCases().Select(earlier => Facts.OtherCase(earlier.Id)).FirstOrDefault(HasReachedStep)
                 is not { } before
         )

@@ -58,7 +58,9 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             // a committee has no roll of its own
             "members" => MemberOptions(Roll()) is { IsEmpty: false } roll
                 ? roll
-                : SeatOptions(PeopleOnDayOrToday(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
+                : SeatOptions(
+                    PeopleOnDayOrToday(day => run.Facts.Organisations.Committee(run.State.Organisation, day))
+                ),
             "committee-members" => CommitteeMembers(),
             "assigned-members" => AssignedMembers(),
             "meeting-officials" => MeetingMembers(member => member.State == MemberStates.Official),
@@ -125,7 +127,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     // While a move is being checked, the target cell's roll is used, because that cell appoints the new mentor.
     private ImmutableArray<RollMember> Roll() => RollOf(run.Moves.MovesTo ?? run.State.Organisation);
 
-    private ImmutableArray<RollMember> RollOf(OrganisationId cell) => PeopleOnDayOrToday(day => run.Facts.Roll(cell, day));
+    private ImmutableArray<RollMember> RollOf(OrganisationId cell) =>
+        PeopleOnDayOrToday(day => run.Facts.Roll(cell, day));
 
     private ImmutableArray<BodyMember> MembersOf(Seat seat) =>
         PeopleOnDayOrToday(day => run.Facts.Organisations.Body(seat.Organisation, seat.Body, day));

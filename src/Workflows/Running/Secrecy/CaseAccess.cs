@@ -157,7 +157,10 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         foreach (var item in State.WorkItems.Values)
         {
             foreach (var assignee in item.Assignees)
-                yield return AssigneeGrant(assignee, assignee.How == Routing.AsPerson ? commission : assignee.Organisation);
+                yield return AssigneeGrant(
+                    assignee,
+                    assignee.How == Routing.AsPerson ? commission : assignee.Organisation
+                );
             // delegated work and a disputed count both go back, so the people who had them keep their access
             if (item.DelegatedBy is { } delegator && item.Assignees is [.., var colleague])
                 yield return CreateGrant(

@@ -166,7 +166,10 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         if (item.Pending is not { } count || Sitting.UnconfirmedAt(item) is not { } link || link.Case != follow.Sitting)
             return;
         var vote = new StepContext(Run, Definition.Step(item.Step), item);
-        if (!WaitingVote.IsRestricted(State, vote.Step) || JsonNode.DeepEquals(FactsOf(follow.Before), FactsOf(follow.After)))
+        if (
+            !WaitingVote.IsRestricted(State, vote.Step)
+            || JsonNode.DeepEquals(FactsOf(follow.Before), FactsOf(follow.After))
+        )
             return;
         var label = vote.Step.Label;
         NotifyOfCorrectedMinutes(
@@ -205,8 +208,9 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             var values = Run.CorrectionCheck.FieldsChangedByMeeting(sent, change, CaseJson.Empty);
             var taken = FormFields.Build(values.EnumerateObject().Where(field => !without.Contains(field.Name)));
             return taken.GetPropertyCount() == 0
-                || Run.Corrections.ApplyFollowUp(new(sent.Done.Step, taken, follow.Reason) { By = By, IsFollowUp = true })
-                    is Accepted;
+                || Run.Corrections.ApplyFollowUp(
+                    new(sent.Done.Step, taken, follow.Reason) { By = By, IsFollowUp = true }
+                ) is Accepted;
         }
         catch (RefusedException)
         {
@@ -244,7 +248,9 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         )
             return;
         var shared = JsonSerializer.SerializeToElement(FactsForNewEntry(context, meeting.Form, link.Item, new([])));
-        foreach (var field in FormFields.FindDifferingIds(shared, data).Where(id => !Value.GetValue(shared, id).IsEmpty))
+        foreach (
+            var field in FormFields.FindDifferingIds(shared, data).Where(id => !Value.GetValue(shared, id).IsEmpty)
+        )
             errors.Add(field, BelongsToMeeting(link));
     }
 

@@ -17,7 +17,9 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     /// ordinary votes for or against.
     /// </summary>
     public static bool MayJoin(CaseState @case, HumanStep step) =>
-        IsCommitteeVote(step) ? step.FitsSittingForm || IsRestricted(@case, step) : step is Vote && !IsRestricted(@case, step);
+        IsCommitteeVote(step)
+            ? step.FitsSittingForm || IsRestricted(@case, step)
+            : step is Vote && !IsRestricted(@case, step);
 
     /// <summary>Whether the vote or its outcome is restricted.</summary>
     public static bool IsRestricted(CaseState @case, HumanStep step) =>

@@ -7,7 +7,8 @@ namespace Procedures.Running;
 /// <summary>Messages to other systems, and their answers.</summary>
 internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
 {
-    private const string RestrictedContentMessage = "Bước này không gửi được: có nội dung không được đưa sang hệ thống khác.";
+    private const string RestrictedContentMessage =
+        "Bước này không gửi được: có nội dung không được đưa sang hệ thống khác.";
 
     internal void Send(Token token, SendStep step)
     {

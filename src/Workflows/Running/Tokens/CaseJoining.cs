@@ -40,7 +40,8 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
     /// Whether the field offers cases of other subjects. The chosen case gets only this case's name and organisation,
     /// not everything that was typed.
     /// </summary>
-    private static bool OffersOtherSubjects(HumanStep step, string field) => step.Field(field)?.OptionsFrom == FormReader.AlikeCasesSource;
+    private static bool OffersOtherSubjects(HumanStep step, string field) =>
+        step.Field(field)?.OptionsFrom == FormReader.AlikeCasesSource;
 
     internal void HandOver(HumanStep step, string field, JsonElement data)
     {

@@ -165,7 +165,8 @@ internal sealed class OpeningCheck(
 
     /// <summary>Returns the occasions to open today: their day has come, and they may still be entered.</summary>
     public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> hasHadCase) =>
-        Due(OpeningsForSubject.Where(opening => opening.Suggest is null), since, hasHadCase).Select(due => due.Occasion);
+        Due(OpeningsForSubject.Where(opening => opening.Suggest is null), since, hasHadCase)
+            .Select(due => due.Occasion);
 
     public IEnumerable<Suggestion> Suggested(DateOnly since)
     {
@@ -405,7 +406,13 @@ internal sealed class OpeningCheck(
         if (running is null)
             return [];
         var next = every.PeriodOn(running.End.AddDays(1), values);
-        return [every.PeriodOn(running.Start.AddDays(-1), values), running, next, every.PeriodOn(next!.End.AddDays(1), values)];
+        return
+        [
+            every.PeriodOn(running.Start.AddDays(-1), values),
+            running,
+            next,
+            every.PeriodOn(next!.End.AddDays(1), values),
+        ];
     }
 
     public CaseValues Values(DateOnly on, Occasion? occasion = null) => ValuesOf(TrialRun(occasion), on);

@@ -59,7 +59,8 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
         select (kind.Id, value.Id);
 
     /// <summary>Whether the workflow records a congress, and so begins a new term.</summary>
-    public static bool BeginsTerm(Definition definition) => WritesRecordValue(definition, RecordKinds.Congress, "termUntil");
+    public static bool BeginsTerm(Definition definition) =>
+        WritesRecordValue(definition, RecordKinds.Congress, "termUntil");
 
     /// <summary>Whether a step of the workflow writes this value of a kind of record.</summary>
     public static bool WritesRecordValue(Definition definition, string kind, string value) =>

@@ -86,7 +86,9 @@ public sealed class UndoRights(
         var hasWorkflowChanged = Migrations
             .After(visit.Number, history)
             .Any(migrated => migrated.HasChanged(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
-        return hasWorkflowChanged || EventsSince(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
+        return
+            hasWorkflowChanged
+            || EventsSince(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
             ? new(
                 "cannot-reopen",
                 "Sau bước này hồ sơ đã phát động đợt, nhập vào hồ sơ khác hoặc đổi phiên bản quy trình, nên không mở lại từ đây được.",

@@ -61,7 +61,10 @@ internal sealed class Assignment(Run run) : RunPart(run)
             Assigned(
                 item.Id,
                 "delegated",
-                [.. item.Assignees.Where(assignee => assignee.Person != delegation.To), RequireAssignable(item, delegation.To)],
+                [
+                    .. item.Assignees.Where(assignee => assignee.Person != delegation.To),
+                    RequireAssignable(item, delegation.To),
+                ],
                 delegation.To,
                 By.Person,
                 delegation.Reason
@@ -113,7 +116,11 @@ internal sealed class Assignment(Run run) : RunPart(run)
         RefuseUnless(to != Concerned, Refusal.PersonConcerned);
         RefuseUnless(
             to != item.Pending?.EnteredBy,
-            Refusal.ForField("to", Confirmations.CannotConfirmOwnCount.Code, Confirmations.CannotConfirmOwnCount.Sentence)
+            Refusal.ForField(
+                "to",
+                Confirmations.CannotConfirmOwnCount.Code,
+                Confirmations.CannotConfirmOwnCount.Sentence
+            )
         );
         RefuseUnless(
             Facts.HasAccount(to),

@@ -166,7 +166,10 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
 
     internal Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
     {
-        RefuseUnless(By.Person != pending.EnteredBy, Refusal.ForField(SecondPerson, CannotConfirmOwnCount.Code, CannotConfirmOwnCount.Sentence));
+        RefuseUnless(
+            By.Person != pending.EnteredBy,
+            Refusal.ForField(SecondPerson, CannotConfirmOwnCount.Code, CannotConfirmOwnCount.Sentence)
+        );
         switch (done.Outcome)
         {
             case "dispute":

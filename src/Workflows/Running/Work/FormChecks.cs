@@ -20,7 +20,8 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 (span.Until.Contains(step.Id) || span.Until.Contains($"{step.Id}.{done.Outcome}")) && !span.Watch
             )
             .Select(span => State.DeadlineOfSpan(span.Id));
-        var late = taskDeadlines.Concat(spans)
+        var late = taskDeadlines
+            .Concat(spans)
             .OfType<Deadline>()
             .FirstOrDefault(deadline =>
                 deadline.Statutory && deadline.RestingWith is null && StepDeadlines.IsLate(deadline, on)
@@ -107,7 +108,11 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             )
         )
             errors.Add("returnTo", new("Đề nghị chọn bước trả lại.", "Choose the step to return the case to."));
-        if (outcome.Joins is { } joined && !errors.Has(joined) && Run.Joining.FindCaseToJoin(step, joined, data) is null)
+        if (
+            outcome.Joins is { } joined
+            && !errors.Has(joined)
+            && Run.Joining.FindCaseToJoin(step, joined, data) is null
+        )
             errors.Add(joined, Refusal.NoSuchCase.Sentence);
         Run.Dossier.CheckLines(done.Dossier, errors);
         foreach (var line in step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)))

@@ -32,7 +32,11 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 if (mustBeComplete && toStore.BarredGrades(sum).ContainsKey(grade))
                     errors.Add(
                         choice,
-                        GradedWords.DescribeBarredGrade(State.Subject.Name, NameOf(sheet, grade), sheet.BarredGrades(sum)[grade])
+                        GradedWords.DescribeBarredGrade(
+                            State.Subject.Name,
+                            NameOf(sheet, grade),
+                            sheet.BarredGrades(sum)[grade]
+                        )
                     );
             }
             if (GradeBefore(scores, data, step) is var (before, column))

@@ -125,7 +125,9 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             return false;
         if (!Run.Recusal.MaySuggest(Step, duty, person))
             return false;
-        var options = offer.Options.TryGetValue(duty, out var dutyOptions) ? dutyOptions : offer.Options.GetValueOrDefault(Chair, []);
+        var options = offer.Options.TryGetValue(duty, out var dutyOptions)
+            ? dutyOptions
+            : offer.Options.GetValueOrDefault(Chair, []);
         return options.Any(option => option.Id == $"{person.Whole}");
     }
 }

@@ -55,7 +55,9 @@ internal sealed class Offers(Run run) : RunPart(run)
         var offer = new Offer(outcomes, prefill, examples, options, late)
         {
             Obstacles = isConfirmation || isRepeatedRow ? [] : Run.Obstacles.List(currentStep, context.Typed),
-            RefusesOwnOrganisation = isRepeatedRow ? [] : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(currentStep)],
+            RefusesOwnOrganisation = isRepeatedRow
+                ? []
+                : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(currentStep)],
             MayBeDemanded =
             [
                 .. Run.Obstacles.CheckedFields(currentStep),
@@ -111,7 +113,9 @@ internal sealed class Offers(Run run) : RunPart(run)
             if (field.ShownWhen is not { } shown || HumanStep.ReadsOnlyOutcome(shown))
                 return false;
             // no outcome is chosen yet, so a field that belongs to one is judged as if it were
-            return !shown.Holds(step.OnlyOutcomeAskingFor(field) is { } outcome ? Values(step, context.Typed, outcome) : values);
+            return !shown.Holds(
+                step.OnlyOutcomeAskingFor(field) is { } outcome ? Values(step, context.Typed, outcome) : values
+            );
         }
     }
 
@@ -132,7 +136,9 @@ internal sealed class Offers(Run run) : RunPart(run)
     private ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values)
     {
         var ofChecks = step
-            .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.EffectiveCondition.Holds(values))
+            .Checks.Where(check =>
+                check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.EffectiveCondition.Holds(values)
+            )
             .Select(check => Merge.Fill(check.Sentence, check.That.ValuesAtFailure(values)));
         return [.. ofChecks, .. new DoubtfulDates(Facts, Today).List(step, form, values)];
 

@@ -14,7 +14,8 @@ internal sealed class Recusal(Run run) : RunPart(run)
     /// <summary>The fields that name one person for a duty at a meeting.</summary>
     internal static readonly ImmutableArray<string> Duties = [Chair, MinutesTaker, SecondPerson];
 
-    private const string PassedToStandInReason = "Không ai tự nhập kết quả bỏ phiếu về mình. Người thay đối chiếu biên bản rồi gửi.";
+    private const string PassedToStandInReason =
+        "Không ai tự nhập kết quả bỏ phiếu về mình. Người thay đối chiếu biên bản rồi gửi.";
 
     private static readonly Refusal CannotConfirmVoteAboutSelf = new(
         Refusal.PersonConcerned.Code,
@@ -130,7 +131,12 @@ internal sealed class Recusal(Run run) : RunPart(run)
     internal Accepted PassOn(WorkItem item, PersonId standIn, CompleteWorkItem done)
     {
         var assignee = Run.Assignment.RequireAssignable(item, standIn);
-        Emit(new WorkItemAssigned(item.Id, "reassigned", [assignee], null, null, PassedToStandInReason) { Prefill = done.Data });
+        Emit(
+            new WorkItemAssigned(item.Id, "reassigned", [assignee], null, null, PassedToStandInReason)
+            {
+                Prefill = done.Data,
+            }
+        );
         if (done.Comment.TrimOrNull() is { } comment)
             Emit(new CommentAdded(comment));
         var explanation = new Text(

@@ -228,7 +228,11 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// Returns the person named in a field of the case, who must have an account and not be the subject.
     /// During an absence it returns the substitute.
     /// </summary>
-    internal ImmutableArray<Assignee>? PersonNamedInCase(string path, bool allowsSubject = false, bool restricted = false)
+    internal ImmutableArray<Assignee>? PersonNamedInCase(
+        string path,
+        bool allowsSubject = false,
+        bool restricted = false
+    )
     {
         if (Values().GetValue(path).Number is not { } id)
             return null;

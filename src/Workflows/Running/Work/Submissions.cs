@@ -73,7 +73,15 @@ internal sealed class Submissions(Run run) : RunPart(run)
         Run.FormChecks.CheckOutcomeRequirements(currentStep, outcome, done, data, errors);
         // a meeting or a step in parts may yet turn out not to take place, or not to end
         if (isFormValid || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
-            Run.FormChecks.Check(currentStep, outcome, done, data, errors, completesStep: settled?.Next is null, wrongFields);
+            Run.FormChecks.Check(
+                currentStep,
+                outcome,
+                done,
+                data,
+                errors,
+                completesStep: settled?.Next is null,
+                wrongFields
+            );
         return (settled, data);
     }
 

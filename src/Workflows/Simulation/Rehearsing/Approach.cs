@@ -39,7 +39,8 @@ internal sealed class Approach
             _ => condition.Holds(values) == answer ? 0 : 1,
         };
 
-        IEnumerable<int> DistancesOf(ImmutableArray<Condition> parts) => parts.Select(part => Distance(part, answer, values));
+        IEnumerable<int> DistancesOf(ImmutableArray<Condition> parts) =>
+            parts.Select(part => Distance(part, answer, values));
 
         int Nearest(ImmutableArray<Condition> parts) => DistancesOf(parts).DefaultIfEmpty(1).Min();
     }

@@ -64,7 +64,8 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         while (!IsCutShort && pendingTurns.TryDequeue(out var pending))
         {
             if (
-                !playedTurns.Contains(pending.Turn.Name) && PlayTurn(pending.From, pending.Turn) is { Failure: null } turned
+                !playedTurns.Contains(pending.Turn.Name)
+                && PlayTurn(pending.From, pending.Turn) is { Failure: null } turned
             )
                 return turned;
         }
@@ -123,7 +124,9 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         var deadEnds = new DeadEnds(refused);
         StopAt(
             refused,
-            passed is null ? deadEnds.ReportRefused(step, refused.Failure!) : deadEnds.ReportStop(step, refused.Failure!)
+            passed is null
+                ? deadEnds.ReportRefused(step, refused.Failure!)
+                : deadEnds.ReportStop(step, refused.Failure!)
         );
         return passed;
     }

@@ -29,6 +29,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     internal static readonly Part AdjustPart = new(Adjusting, new("Điều chỉnh phạm vi", "Adjust the scope"));
 
     public override string Kind => "sub-cases";
+
     /// <summary>The campaign's settings: which cases it opens, their milestones, and what it waits for.</summary>
     public required Campaign Opened { get; init; }
     public override Campaign Campaign => Opened;

@@ -279,7 +279,13 @@ internal sealed class ElectionBallotWork : IElectionWork
             return null;
         var mostVotesWin = MostVotesWin;
         var maxRounds = step.Rounds is { } rule ? day.Rule(rule).Count : 0;
-        return recordSoFar.Course.WithCountedRound(count, @base.Size, threshold.Threshold.Threshold, mostVotesWin, maxRounds);
+        return recordSoFar.Course.WithCountedRound(
+            count,
+            @base.Size,
+            threshold.Threshold.Threshold,
+            mostVotesWin,
+            maxRounds
+        );
     }
 
     private bool MostVotesWin => step.Tie is { } tie && day.Rule(tie).On;

@@ -87,6 +87,7 @@ internal sealed class ElectionDay
 
     public DateOnly On { get; }
     public OrganisationId Organisation { get; }
+
     /// <summary>The people who are present now, after late arrivals and early departures.</summary>
     public ImmutableHashSet<PersonId> Here { get; }
 
@@ -160,7 +161,8 @@ internal sealed class ElectionDay
         if (meeting is { IsOfCommittee: true })
             return context.Base(meeting.Body, attendance);
         var baseRuleId = threshold.Threshold.Base;
-        var whoCounts = baseRuleId == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(context.Rule(baseRuleId));
+        var whoCounts =
+            baseRuleId == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(context.Rule(baseRuleId));
         attendance = attendance with { IsOfDelegates = meeting?.IsOfDelegates(context) == true };
         return VoteBase.ForCell(whoCounts, Members, On, attendance, context.Concerned);
     }

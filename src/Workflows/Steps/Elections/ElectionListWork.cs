@@ -28,7 +28,9 @@ internal sealed class ElectionListWork : IElectionWork
         var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.GetValue(step.Among));
         // the people in `among` need not be members of the meeting, and they are electable before anybody has nominated
         // them
-        var nominees = Proposed.AddRange(ReadFloorNominations(context.Typed).Select(nomination => nomination.Member)).AddRange(among);
+        var nominees = Proposed
+            .AddRange(ReadFloorNominations(context.Typed).Select(nomination => nomination.Member))
+            .AddRange(among);
         var electable = day.Electable(nominees);
         var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
         var alreadyElected = day
@@ -274,7 +276,11 @@ internal sealed class ElectionListWork : IElectionWork
     public Settled? Settle(Errors errors)
     {
         if (day.QuorumError() is { } noQuorum)
-            return new(Election.NoMeeting, noQuorum) { TookPlace = false, Record = Settled.SerializeRecord(recordSoFar) };
+            return new(Election.NoMeeting, noQuorum)
+            {
+                TookPlace = false,
+                Record = Settled.SerializeRecord(recordSoFar),
+            };
         if (IsNobodyLeft)
             return new(Election.Incomplete, NobodyLeftMessage)
             {

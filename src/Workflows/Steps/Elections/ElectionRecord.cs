@@ -59,6 +59,7 @@ internal sealed record ElectionRecord
     public string? Words { get; init; }
 
     public ImmutableArray<CandidateRow> Names { get; init; } = [];
+
     /// <summary>The nominees who were not put on the list, with the reasons.</summary>
     public ImmutableArray<TurnedAway> Away { get; init; } = [];
 

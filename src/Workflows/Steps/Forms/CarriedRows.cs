@@ -36,7 +36,12 @@ internal static class CarriedRows
         return JsonSerializer.SerializeToElement(form);
     }
 
-    private static JsonElement MergeRows(Field list, Value typed, IValues values, ImmutableArray<FieldError>.Builder? errors)
+    private static JsonElement MergeRows(
+        Field list,
+        Value typed,
+        IValues values,
+        ImmutableArray<FieldError>.Builder? errors
+    )
     {
         var key = KeyOf(list)!;
         var caseRows = list.Prefill!.Evaluate(values).Items.Select(Condition.AsRow).ToArray();

@@ -46,7 +46,9 @@ internal sealed class FieldChecks(
             )
                 Refuse(
                     path,
-                    field is { Type: FieldType.Repeat, MinItems: > 1 } ? MissingRows(field) : kind.MissingValueError(field.Label)
+                    field is { Type: FieldType.Repeat, MinItems: > 1 }
+                        ? MissingRows(field)
+                        : kind.MissingValueError(field.Label)
                 );
         }
     }

@@ -49,7 +49,9 @@ internal static class FieldConversion
 
     internal static bool IsNothing(JsonElement sent) =>
         sent.ValueKind is JsonValueKind.Null or JsonValueKind.Undefined
-        || sent.ValueKind == JsonValueKind.String && GetStringOrNull(sent) is { } text && string.IsNullOrWhiteSpace(text);
+        || sent.ValueKind == JsonValueKind.String
+            && GetStringOrNull(sent) is { } text
+            && string.IsNullOrWhiteSpace(text);
 
     /// <summary>
     /// Returns the text trimmed, in NFC, with only line feeds as line breaks, and without control characters (databases

@@ -69,7 +69,10 @@ internal static class FormExamples
             if (!field.Required && field.RequiredWhen?.Holds(inRow) != true && field.Example is null)
                 continue;
             if (
-                (NthExample(field, index, inRow, sources.Directory) ?? CreateExample(field, sources with { Values = inRow })) is
+                (
+                    NthExample(field, index, inRow, sources.Directory)
+                    ?? CreateExample(field, sources with { Values = inRow })
+                ) is
                 { } example
             )
                 row[field.Id] = example;
@@ -96,7 +99,10 @@ internal static class FormExamples
             ? directory.Options("members")
             : FormReader.Options(field, values, directory);
         // a row that sends a member to a cell must not name the member's own cell
-        if (field.OptionsFrom == FormReader.CellsSource && values.GetValue(MembersTerm.MemberColumn) is { IsEmpty: false } member)
+        if (
+            field.OptionsFrom == FormReader.CellsSource
+            && values.GetValue(MembersTerm.MemberColumn) is { IsEmpty: false } member
+        )
             options = [.. options.Where(cell => !BelongsToCell(member, cell, values)).Take(index + 1)];
         if (index >= options.Length)
             return null;

@@ -20,7 +20,10 @@ internal static class OutcomeFields
     {
         var values = context.Values;
         HashSet<string> outcomeFieldIds = ["outcome", FormObstacles.LateReason.Id];
-        while (context.Step.Fields.FirstOrDefault(field => !outcomeFieldIds.Contains(field.Id) && BelongsToOutcome(field)) is { } found)
+        while (
+            context.Step.Fields.FirstOrDefault(field => !outcomeFieldIds.Contains(field.Id) && BelongsToOutcome(field))
+                is { } found
+        )
             outcomeFieldIds.Add(found.Id);
         return outcomeFieldIds;
 
@@ -30,6 +33,7 @@ internal static class OutcomeFields
             condition is not null && condition.References.Any(ReadsOutcomeField) && condition.Holds(values);
 
         bool ReadsOutcomeField(Reference path) =>
-            !path.IsRule && outcomeFieldIds.Contains(path.Name.Replace($"{context.Step.Id}.", "", StringComparison.Ordinal));
+            !path.IsRule
+            && outcomeFieldIds.Contains(path.Name.Replace($"{context.Step.Id}.", "", StringComparison.Ordinal));
     }
 }

@@ -316,7 +316,8 @@ internal sealed class GradedBallot
 
     /// <summary>Why nobody can mark a grade; null: it may be marked.</summary>
     private Text? GradeError(string grade) =>
-        barred.GetValueOrDefault(grade) is { } reason ? GradedWords.DescribeBarredGrade(SubjectName, NameOf(grade), reason)
+        barred.GetValueOrDefault(grade) is { } reason
+            ? GradedWords.DescribeBarredGrade(SubjectName, NameOf(grade), reason)
         : powerOf(grade) is null
             ? new(
                 $"Phiếu của {BodyName.Vi.ToLowerInvariant()} không có {NameOf(grade).Vi}.",

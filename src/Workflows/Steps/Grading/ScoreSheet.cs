@@ -70,10 +70,19 @@ internal sealed class ScoreSheet(
         };
 
     private static ScoreLine CombinedLine(string id, Text label, IReadOnlyCollection<Criterion> combinedCriteria) =>
-        new(id, null, label, combinedCriteria.Sum(criterion => criterion.Max), combinedCriteria.Min(criterion => criterion.Step), "points");
+        new(
+            id,
+            null,
+            label,
+            combinedCriteria.Sum(criterion => criterion.Max),
+            combinedCriteria.Min(criterion => criterion.Step),
+            "points"
+        );
 
     private decimal? ComputedPoints(Criterion criterion) =>
-        criterion.By == CriterionKind.Computed ? Scoring.ComputePoints(criterion, values.GetValue(criterion.Of!)) : null;
+        criterion.By == CriterionKind.Computed
+            ? Scoring.ComputePoints(criterion, values.GetValue(criterion.Of!))
+            : null;
 
     /// <summary>Returns the points of a line; null: none were entered yet.</summary>
     public static decimal? PointsOf(ScoreLine line, JsonElement given) =>

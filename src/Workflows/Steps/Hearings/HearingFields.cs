@@ -28,7 +28,13 @@ public static class HearingFields
     public const string AsksDelay = "asks-delay";
 
     /// <summary>The fields of the statement and its signing. They are dropped when the person neither spoke nor wrote.</summary>
-    internal static readonly ImmutableArray<string> StatementFieldIds = [Statement, OwnProposal, SignedByPerson, Witnesses];
+    internal static readonly ImmutableArray<string> StatementFieldIds =
+    [
+        Statement,
+        OwnProposal,
+        SignedByPerson,
+        Witnesses,
+    ];
 
     /// <summary>The fields that are dropped when the hearing is postponed. Its invitations were sent all the same.</summary>
     internal static readonly ImmutableArray<string> HearingFieldIds =

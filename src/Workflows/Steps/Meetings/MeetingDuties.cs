@@ -28,7 +28,11 @@ internal static class MeetingDuties
     }
 
     /// <summary>In a scenario's example, moves the duties of absent people to the first member who is present.</summary>
-    public static void ReassignToPresentMember(JsonObject example, JsonObject shortForm, IReadOnlyCollection<int> members)
+    public static void ReassignToPresentMember(
+        JsonObject example,
+        JsonObject shortForm,
+        IReadOnlyCollection<int> members
+    )
     {
         var form = JsonSerializer.SerializeToElement(example);
         var absent = Value

@@ -350,7 +350,12 @@ internal static class MeetingForm
         if (baseRuleId == WhoCounts.Present && summoned is not null)
             return summoned.WhoCame(roll.Attendance);
         if (meeting.IsOfCommittee)
-            return context.Base(meeting.Body, roll.Attendance, baseRuleId ?? WhoCounts.MembersOfBody, listsEverybody: false);
+            return context.Base(
+                meeting.Body,
+                roll.Attendance,
+                baseRuleId ?? WhoCounts.MembersOfBody,
+                listsEverybody: false
+            );
         var whoCounts = baseRuleId is null or WhoCounts.MembersOfBody or WhoCounts.Present
             ? WhoCounts.Everybody
             : WhoCounts.By(context.Rule(baseRuleId));

@@ -43,7 +43,9 @@ internal static class MeetingPack
             member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false }
         );
         var smallestBase =
-            largestBase > 0 && meeting.Quorum is { } quorum ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(largestBase) : 1;
+            largestBase > 0 && meeting.Quorum is { } quorum
+                ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(largestBase)
+                : 1;
         return Settled.SerializeRecord(
             new
             {

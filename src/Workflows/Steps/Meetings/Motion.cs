@@ -10,7 +10,12 @@ namespace Procedures.Steps;
 /// <param name="When">it is put only while this holds; null: always</param>
 public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
 {
-    private static readonly string[] CountFieldIds = [MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion];
+    private static readonly string[] CountFieldIds =
+    [
+        MeetingFields.For,
+        MeetingFields.Against,
+        MeetingFields.NoOpinion,
+    ];
 
     private static readonly Text MissingCountError = new(
         "Chưa ghi kết quả biểu quyết. Đề nghị đánh dấu “Tất cả tán thành”, hoặc ghi số phiếu.",

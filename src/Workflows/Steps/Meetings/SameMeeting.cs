@@ -35,7 +35,9 @@ public static class SameMeeting
         {
             var firstValue = Comparable(Value.GetValue(first, field));
             var secondValue = Comparable(Value.GetValue(second, field));
-            return firstValue.Length > 0 && secondValue.Length > 0 && !firstValue.Equals(secondValue, StringComparison.OrdinalIgnoreCase);
+            return firstValue.Length > 0
+                && secondValue.Length > 0
+                && !firstValue.Equals(secondValue, StringComparison.OrdinalIgnoreCase);
         }
     }
 

@@ -81,7 +81,8 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths => ResultPaths;
 
-    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. PaperOnlyPaths, .. MinutesPaths.OfVote];
+    internal override IEnumerable<RecordPath> MergeFields =>
+        [.. base.MergeFields, .. PaperOnlyPaths, .. MinutesPaths.OfVote];
 
     private static readonly ImmutableArray<RecordPath> PaperOnlyPaths =
     [

@@ -106,7 +106,10 @@ public static partial class VoteSheetFields
     {
         if (vote.Step.Voters is null || !meeting.TryGetProperty(MeetingFields.Roll, out var absentees))
             return null;
-        if (StepContext.Try(() => vote.Step.BaseOfOwnBallot(vote, Attendance.Unknown), out _) is not { } baseWithoutAttendance)
+        if (
+            StepContext.Try(() => vote.Step.BaseOfOwnBallot(vote, Attendance.Unknown), out _)
+            is not { } baseWithoutAttendance
+        )
             return null;
         var absent = absentees.EnumerateArray().Select(row => GradedFields.PersonIn(row, MeetingFields.Member));
         var came = baseWithoutAttendance.Excluded.Select(member => member.Member).Except(absent.OfType<PersonId>());

@@ -12,7 +12,11 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     public const string GroupName = "groupName";
 
     /// <summary>The field from which the term for the places reads the current group.</summary>
-    private static readonly Field CurrentGroupField = new("group", FieldType.Text, new("Nhóm đang xét", "Current group"));
+    private static readonly Field CurrentGroupField = new(
+        "group",
+        FieldType.Text,
+        new("Nhóm đang xét", "Current group")
+    );
 
     public static readonly ImmutableArray<StepInput> Inputs =
     [

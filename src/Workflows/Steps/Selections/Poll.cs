@@ -276,7 +276,10 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             winners.Count == 0
                 ? new Text("Không ai đạt số phiếu quy định", "Nobody received enough votes")
                 : new($"Nhân sự được giới thiệu và số phiếu: {names}", $"Nominees and their votes: {names}");
-        return new($"Cần {needed} phiếu{fallbackNote.Vi}. {result.Vi}", $"{needed} votes needed{fallbackNote.En}. {result.En}");
+        return new(
+            $"Cần {needed} phiếu{fallbackNote.Vi}. {result.Vi}",
+            $"{needed} votes needed{fallbackNote.En}. {result.En}"
+        );
     }
 
     private int?[] MembersIn(StepContext context) =>

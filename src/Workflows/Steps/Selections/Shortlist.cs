@@ -26,6 +26,10 @@ internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArr
         var cutOffMerit = ranked[places].Merit;
         ImmutableArray<Contender> certain = [.. ranked.TakeWhile(contender => contender.Merit != cutOffMerit)];
         var placesLeft = places - certain.Length;
-        return new(certain, placesLeft == 0 ? [] : [.. ranked.Where(contender => contender.Merit == cutOffMerit)], placesLeft);
+        return new(
+            certain,
+            placesLeft == 0 ? [] : [.. ranked.Where(contender => contender.Merit == cutOffMerit)],
+            placesLeft
+        );
     }
 }

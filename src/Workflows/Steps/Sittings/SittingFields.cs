@@ -155,6 +155,8 @@ public static class SittingFields
                 .Where(field =>
                     field.Id is not (MeetingFields.InvitedElsewhere or MeetingFields.Lines or MeetingFields.EndedOn)
                 )
-                .Select(field => field.Id == MeetingFields.SecondPerson ? field with { OptionsFrom = CommitteeMembersSource } : field),
+                .Select(field =>
+                    field.Id == MeetingFields.SecondPerson ? field with { OptionsFrom = CommitteeMembersSource } : field
+                ),
         ];
 }

@@ -34,7 +34,8 @@ internal static class AskSystemKind
             "Sends the selected fields and waits until the deadline for the other system to fill in the "
                 + "form. The assignee can also fill it in."
         ),
-        (activity, id, label) => StepReader.ReadHumanStep(activity, new AskSystemStep(id, label, Sending.Read(activity)), Kind!)
+        (activity, id, label) =>
+            StepReader.ReadHumanStep(activity, new AskSystemStep(id, label, Sending.Read(activity)), Kind!)
     )
     {
         Icon = "network",

@@ -91,7 +91,11 @@ public sealed record Electorate(
             Posts.Contains(person) ? Causes.HoldsPost : null,
         ];
         string[] causes = [.. found.OfType<string>()];
-        if (causes.Length == 0 && Eligibility.IsEligibleByRoll(Purpose.Election, member, On) && !Barred.Contains(person))
+        if (
+            causes.Length == 0
+            && Eligibility.IsEligibleByRoll(Purpose.Election, member, On)
+            && !Barred.Contains(person)
+        )
             return null;
         var name = ToCandidate(person).Name;
         var why =

@@ -162,7 +162,12 @@ public static class QuotaCounting
             behind = [.. movableRows.Where(row => BestFirst.Compare(row, firstWithoutPlace) > 0)];
         var places = freePlaces - movableRows.Count(row => BestFirst.Compare(row, firstWithoutPlace) < 0);
         if (tied.Any(row => row.TieFor is null))
-            return group with { Over = KeysLowestFirst(behind), Tied = [.. tied.Select(row => row.Key)], Places = places };
+            return group with
+            {
+                Over = KeysLowestFirst(behind),
+                Tied = [.. tied.Select(row => row.Key)],
+                Places = places,
+            };
         var chosen = ChooseTieWinners(tied, places, tieNeeded);
         return group with { Over = KeysLowestFirst(tied.Where(row => !chosen.Contains(row)).Concat(behind)) };
     }

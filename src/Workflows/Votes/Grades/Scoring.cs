@@ -12,7 +12,9 @@ public static class Scoring
         if (sourceValue.IsEmpty)
             return null;
         if (criterion.Worth.IsEmpty)
-            return sourceValue.Number is { } share ? Truncate(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step) : null;
+            return sourceValue.Number is { } share
+                ? Truncate(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step)
+                : null;
         var worth = sourceValue.Number is { } number
             ? criterion.Worth.Where(level => level.Of.Number <= number).MaxBy(level => level.Of.Number)
             : criterion.Worth.FirstOrDefault(level => level.Of.Print() == sourceValue.Print());

@@ -78,7 +78,9 @@ internal sealed record Disturbance(string Name)
     {
         var stayed = new Dictionary<CaseId, Reply>();
         // an answer keeps the workflow that is embedded in the former version of its request
-        var movable = cases.Select(carrier.At).Where(turn => !turn.Case.Procedure.Contains(ProcedureHead.StepSeparator));
+        var movable = cases
+            .Select(carrier.At)
+            .Where(turn => !turn.Case.Procedure.Contains(ProcedureHead.StepSeparator));
         foreach (var ofProcedure in movable.GroupBy(turn => turn.Case.Procedure).ToArray())
         {
             var turn = ofProcedure.First();

@@ -153,7 +153,9 @@ public sealed class FlowchartTests(AHost host)
         var chips = chart.Draw(Flowchart.WideWidth, unfolding).Chips;
         chips.Single(chip => chip.Text == "− Thu gọn").Unfolding.ShouldBe(Unfolding.None);
         foreach (var chip in chips)
-            chart.Draw(Flowchart.WideWidth, chip.Unfolding ?? unfolding).Cards.ShouldContain(card => card.Id == chip.Target);
+            chart
+                .Draw(Flowchart.WideWidth, chip.Unfolding ?? unfolding)
+                .Cards.ShouldContain(card => card.Id == chip.Target);
     }
 
     [Fact]

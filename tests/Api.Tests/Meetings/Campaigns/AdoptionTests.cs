@@ -87,7 +87,12 @@ public abstract class AdoptionTests : IAsyncLifetime
         var sheet = await SheetOfAsync(cases[1]);
         sheet.Campaign.ShouldBe(ofCommune);
         var counted = await host.Get<SheetStore>()
-            .ListCasesToCountAsync(sheet, OrganisationDirectory.Everywhere, [cases[1]], new HashSet<(CaseId, int, int)>());
+            .ListCasesToCountAsync(
+                sheet,
+                OrganisationDirectory.Everywhere,
+                [cases[1]],
+                new HashSet<(CaseId, int, int)>()
+            );
         counted.Select(row => row.State.Id).ShouldBe(cases, ignoreOrder: true);
     }
 

@@ -221,7 +221,12 @@ public sealed class SheetWriterTests : IDisposable
                 "Mẫu",
                 [new("Lúc"), new("Tỷ lệ (%)"), new("Không có ai"), new("Ngày")]
             );
-            writer.WriteRow(at, SheetValue.Share(1465, 1576), SheetValue.Share(0, 0), (DateOnly?)new DateOnly(2026, 12, 17));
+            writer.WriteRow(
+                at,
+                SheetValue.Share(1465, 1576),
+                SheetValue.Share(0, 0),
+                (DateOnly?)new DateOnly(2026, 12, 17)
+            );
         });
         var row = new XlsxFile(Path).Rows(0).Last();
         (row[0].Kind, row[0].Number).ShouldBe((CellKind.Day, 46_373.34375));

@@ -54,7 +54,8 @@ internal static class PapersOfAnOffice
         // saving a template checks every workflow, so only the templates in use are saved
         var paperDefinitions = (await host.PapersAsync()).Select(printed => printed.Paper.Definition).ToArray();
         var used = register.Shipped.Templates.Where(template =>
-            template.Key[0] == TemplateKind.SharedPartPrefix || paperDefinitions.Any(paper => paper.Template == template.Key)
+            template.Key[0] == TemplateKind.SharedPartPrefix
+            || paperDefinitions.Any(paper => paper.Template == template.Key)
         );
         foreach (var (name, html) in used)
             await administrator

@@ -54,7 +54,15 @@ public sealed class SendAgainTests(PostgresServer postgres)
             new(server.Settings()) { ["Database:Postgres"] = database }
         );
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        foreach (var @class in new[] { Confidentiality.B, Confidentiality.B, Confidentiality.B, NeedToKnow.LowestRestrictedClass })
+        foreach (
+            var @class in new[]
+            {
+                Confidentiality.B,
+                Confidentiality.B,
+                Confidentiality.B,
+                NeedToKnow.LowestRestrictedClass,
+            }
+        )
             await QueueAsync(host, @class);
         await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
         var newestFirst = (await host.Get<Outbox>().ListAsync(ReadScope.ForSystem, "bounced")).Items;

@@ -144,7 +144,9 @@ public abstract class MorningMailTests
             .Sum()
             .ShouldBeGreaterThan(1);
         // a host that died before it noted that the morning was done
-        (await schedules.MoveAsync(MorningMails.ScheduleName, (await mails.NextAsync())!.Value, morning)).ShouldBeTrue();
+        (
+            await schedules.MoveAsync(MorningMails.ScheduleName, (await mails.NextAsync())!.Value, morning)
+        ).ShouldBeTrue();
         (await mails.RunDueAsync(morning)).ShouldBe(0);
         (await MorningsAsync(host))
             .Where(mail => mail.QueuedAt == morning)

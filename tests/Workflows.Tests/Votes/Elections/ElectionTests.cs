@@ -122,7 +122,9 @@ public sealed class ElectionTests
         first.Stage.ShouldBe(ElectionStage.Asks);
         var second = first.VoteAgain(newList: false).Votes(8, 7, [4, 3], most);
         second.Stage.ShouldBe(ElectionStage.Asks);
-        var alone = second.VoteAgain(newList: true).WithList(new CandidateList(1, [second.NotElected[0]], [], null, [], []));
+        var alone = second
+            .VoteAgain(newList: true)
+            .WithList(new CandidateList(1, [second.NotElected[0]], [], null, [], []));
         var third = alone.WithCountedRound(new(8, 8, 8, 8, [new(new(1), 4, 4)]), 8, MoreThanHalf, maxRounds: most);
         (third.Stage, third.Open, third.Held).ShouldBe((ElectionStage.Incomplete, 1, 3));
         ElectionWords

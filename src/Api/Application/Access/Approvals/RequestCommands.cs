@@ -94,7 +94,14 @@ public sealed class RequestCommands(
         if (await RequesterAsync(request) is not { } requester)
             return new(RequesterLostPermission);
 
-        var writeAnswer = await CreateAnswerWriterAsync(request with { State = AccessRequestState.Approved, Reason = reason }, by);
+        var writeAnswer = await CreateAnswerWriterAsync(
+            request with
+            {
+                State = AccessRequestState.Approved,
+                Reason = reason,
+            },
+            by
+        );
         try
         {
             var approved = requester with { Approval = new(request.Change, by.Person, writeAnswer) };

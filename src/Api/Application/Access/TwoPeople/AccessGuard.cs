@@ -70,7 +70,8 @@ internal sealed class AccessGuard(
 
         // An approved act is always compared with its request, even if the vote that made the request necessary is now
         // over.
-        var needsRequest = change is not null || by.Approval is not null || await NeedsApprovalAsync(transaction, impact);
+        var needsRequest =
+            change is not null || by.Approval is not null || await NeedsApprovalAsync(transaction, impact);
         if (Check(act, needsRequest ? impact.RequestWith(change, this) : null) is { } refusal)
             return refusal;
         await AnnounceAsync(transaction, impact);

@@ -36,7 +36,14 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
             var lines = changes.Take(MaxLines).Select(change => VoteImpact.LineOf(change, directory));
             var content = new VoteBaseMail(author.Name, impact.Title, changes.First().Organisation, [.. lines]);
             mails.Add(
-                outbox.BuildQueueCall($"{MailKinds.VoteBase}/{auditEntryNumber}/{person}", MailKinds.VoteBase, person, name, content, now)
+                outbox.BuildQueueCall(
+                    $"{MailKinds.VoteBase}/{auditEntryNumber}/{person}",
+                    MailKinds.VoteBase,
+                    person,
+                    name,
+                    content,
+                    now
+                )
             );
         }
         if (mails.Count > 0)
@@ -63,7 +70,9 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
         };
 
     private IEnumerable<Position> HeadsOf(VoteBaseChange change) =>
-        directory.AllPostsAt(change.Organisation).Where(post => post.Covers(now.Day) && IsHeadOfBody(post.Role, change.Body));
+        directory
+            .AllPostsAt(change.Organisation)
+            .Where(post => post.Covers(now.Day) && IsHeadOfBody(post.Role, change.Body));
 
     private static bool IsHeadOfBody(string role, string? body) =>
         body == Bodies.InspectionCommission

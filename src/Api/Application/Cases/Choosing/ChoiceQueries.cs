@@ -92,7 +92,10 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
             var isWhole = found.Next is null;
             var shown = isWhole ? found.Items : found.Items[..ShownOfLongList];
             await reads.RecordAsync(viewer, shown.Select(member => member.Person.Value));
-            return new Choices([.. shown.Select(member => ToPersonChoice(member, context))], isWhole ? shown.Length : null);
+            return new Choices(
+                [.. shown.Select(member => ToPersonChoice(member, context))],
+                isWhole ? shown.Length : null
+            );
         }
         return Choices.None;
     }

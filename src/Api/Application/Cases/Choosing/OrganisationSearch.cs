@@ -93,7 +93,12 @@ internal static class OrganisationSearch
     private static Entry EntryOf(OrganisationDirectory directory, DateOnly day, OrganisationId id)
     {
         var own = WordsOf(id);
-        return new(id, directory.Get(id).Code, own, [.. own, .. AncestorsBelowRoot(id, directory, day).SelectMany(WordsOf)]);
+        return new(
+            id,
+            directory.Get(id).Code,
+            own,
+            [.. own, .. AncestorsBelowRoot(id, directory, day).SelectMany(WordsOf)]
+        );
 
         string[] WordsOf(OrganisationId unit) =>
             WordsOfName.Get(directory, day, $"{directory.NameOf(unit)} {directory.LabelOf(unit).En}");

@@ -84,7 +84,14 @@ public sealed class ClosingCommands(
             return plan.FirstRefusal ?? Refusal.NoSuchCase;
 
         var closed = new ClosedCases(close.Reason, [.. toClose.Select(state => state.Number)]);
-        var closing = new Closing(close.Closing, context.Now, viewer.Person, viewer.Name, viewer.ClosingOrganisation(), closed)
+        var closing = new Closing(
+            close.Closing,
+            context.Now,
+            viewer.Person,
+            viewer.Name,
+            viewer.ClosingOrganisation(),
+            closed
+        )
         {
             Note = note,
         };
@@ -95,7 +102,10 @@ public sealed class ClosingCommands(
             ),
         ];
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
-            new(commands, [await ClosingStore.BuildAddCallAsync(transaction, ClosingWords.Closed, closing, idempotency)])
+            new(
+                commands,
+                [await ClosingStore.BuildAddCallAsync(transaction, ClosingWords.Closed, closing, idempotency)]
+            )
         );
         if (refusal is not null)
             return ChangedJustNow;

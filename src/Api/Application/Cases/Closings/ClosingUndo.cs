@@ -71,7 +71,14 @@ public sealed class ClosingUndo(
                 foreach (var state in reopened.Where(state => changes.ContainsKey(state.Id)))
                     await runCommand(state.Id, changes[state.Id]);
                 var numbers = stillClosed.Closing.Cases with { Numbers = [.. reopened.Select(state => state.Number)] };
-                var undone = new Closing(id, context.Now, viewer.Person, viewer.Name, viewer.ClosingOrganisation(), numbers);
+                var undone = new Closing(
+                    id,
+                    context.Now,
+                    viewer.Person,
+                    viewer.Name,
+                    viewer.ClosingOrganisation(),
+                    numbers
+                );
                 return reopened.Length == 0
                     ? []
                     : [await ClosingStore.BuildAddCallAsync(transaction, ClosingWords.Undone, undone, idempotency)];
@@ -148,7 +155,9 @@ public sealed class ClosingUndo(
         var ids = await closings.StillClosedAsync(viewer.AsCloser().ForReads(), closing.Cases);
         var all = new ClosingPlan((await openCases.StatesAsync(ids)).Values, views.Definition);
         var states = all
-            .Included.Where(state => onlyCase is null || all.SelfAndAncestors(state).Any(ancestor => ancestor.Id == onlyCase))
+            .Included.Where(state =>
+                onlyCase is null || all.SelfAndAncestors(state).Any(ancestor => ancestor.Id == onlyCase)
+            )
             .ToArray();
 
         var subCases = states.Where(state => state.Parent is not null).ToArray();

@@ -33,7 +33,10 @@ public sealed class ContentQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        return (CaseViews.Build(found, context), (await LoadContentAsync(found, context, useNamesAtEntry: true)).BuildAll());
+        return (
+            CaseViews.Build(found, context),
+            (await LoadContentAsync(found, context, useNamesAtEntry: true)).BuildAll()
+        );
     }
 
     /// <summary>Returns the information needed for an open decision; null if the viewer sees no such work.</summary>
@@ -60,17 +63,25 @@ public sealed class ContentQueries(
     /// <summary>Returns what was sent with a finished task; null if nothing was sent or the viewer may not see it.</summary>
     public async Task<ContentStepView?> SentAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
-            ? (await LoadContentAsync(found, views.Context(viewer, language), useNamesAtEntry: true)).DescribeSent(key.Item)
+            ? (await LoadContentAsync(found, views.Context(viewer, language), useNamesAtEntry: true)).DescribeSent(
+                key.Item
+            )
             : null;
 
     /// <param name="useNamesAtEntry">true: show people's names as they were when each form was entered; false: show today's
     /// names</param>
-    private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool useNamesAtEntry = false)
+    private async Task<ContentViews> LoadContentAsync(
+        FoundCase found,
+        ViewContext context,
+        bool useNamesAtEntry = false
+    )
     {
         var definition = found.Definition;
         var recorded = RecordedContent.From(found.Entries, definition, found.FindVersion, context.Language);
         var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
-        var people = useNamesAtEntry ? await NamesAtEntryAsync(submissions) : await CurrentNamesAsync(submissions, context);
+        var people = useNamesAtEntry
+            ? await NamesAtEntryAsync(submissions)
+            : await CurrentNamesAsync(submissions, context);
         var distinctNames = useNamesAtEntry
             ? await namesakes.AmongAsync(
                 people.Values.SelectMany(named => named, (_, person) => (person.Key, person.Value)),

@@ -106,7 +106,10 @@ internal sealed class ContentViews(
     }
 
     private IReadOnlyList<ContentStepView> KeyStepViews(string currentStep) =>
-        [.. ReturnsTo(currentStep), .. KeySteps(currentStep).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
+        [
+            .. ReturnsTo(currentStep),
+            .. KeySteps(currentStep).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed),
+        ];
 
     /// <summary>A step that returned the case counts as not done. Its form is still shown, because it says what to correct.</summary>
     private IEnumerable<ContentStepView> ReturnsTo(string currentStep) =>
@@ -120,7 +123,8 @@ internal sealed class ContentViews(
     /// marks none, returns all earlier steps.
     /// </summary>
     private IEnumerable<RecordedStep> KeySteps(string currentStep) =>
-        MarkedSteps(currentStep) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
+        MarkedSteps(currentStep) is var marked
+        && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
             ? marked
             : StepsBefore(currentStep);
 

@@ -102,7 +102,8 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
     private static JsonElement WithFilledBlanks(StepCorrected correction, CasePaper paper, FoundCase found)
     {
         var typed = TypedTexts.For(paper, found.Entries, PaperPrinter.StateAfterEntry(found.Entries, paper.Entry));
-        var blankIdPrefix = paper.Step == correction.Step ? TypedTexts.StepPrefix : $"{BlankIds.Prefix}{correction.Step}.";
+        var blankIdPrefix =
+            paper.Step == correction.Step ? TypedTexts.StepPrefix : $"{BlankIds.Prefix}{correction.Step}.";
         var filled =
             from field in found.Definition.Step(correction.Step).Fields
             where field.Type is FieldType.Text or FieldType.LongText

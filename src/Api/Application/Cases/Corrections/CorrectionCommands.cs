@@ -56,7 +56,12 @@ public sealed class CorrectionCommands(
         var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(proposal, found, context);
         if (meetingFollowUp.Refusal is { } refusal)
             return refusal;
-        var (_, words) = await followUps.PrepareOtherCasesAsync(meetingFollowUp, found.State, proposal.To.IsEmpty, context);
+        var (_, words) = await followUps.PrepareOtherCasesAsync(
+            meetingFollowUp,
+            found.State,
+            proposal.To.IsEmpty,
+            context
+        );
         return preview with { Follows = [.. preview.Follows, .. words] };
     }
 
@@ -188,7 +193,9 @@ public sealed class CorrectionCommands(
     {
         var id = found.State.Id;
         var context = views.Context(viewer, Language.Vietnamese);
-        var meetingFollowUp = proposal is null ? new() : await followUps.PrepareMeetingFollowUpAsync(proposal, found, context);
+        var meetingFollowUp = proposal is null
+            ? new()
+            : await followUps.PrepareMeetingFollowUpAsync(proposal, found, context);
         if (meetingFollowUp.Refusal is { } refusal)
             return new RunResult.Refused(refusal);
         var (commandsToOtherCases, _) = proposal is { To.IsEmpty: true }
@@ -248,7 +255,8 @@ public sealed class CorrectionCommands(
 
     /// <summary>Refuses while a numbered paper states the wrong value. A reopening voids such papers instead.</summary>
     private async Task<Refusal?> RefusalOfPapersAsync(CorrectionProposed? proposal, FoundCase found, Viewer viewer) =>
-        proposal is { Reopens: false } && await followUps.ListAffectedPapersAsync(proposal, found, viewer) is [var first, ..]
+        proposal is { Reopens: false }
+        && await followUps.ListAffectedPapersAsync(proposal, found, viewer) is [var first, ..]
             ? StatedInPaper(first.Paper)
             : null;
 
@@ -275,7 +283,11 @@ public sealed class CorrectionCommands(
             return command;
         if ((await DryRunAsync(viewer, found, command)).Value is not { To.IsEmpty: true } immediateCorrection)
             return command;
-        var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(immediateCorrection, found, views.Context(viewer, Language.Vietnamese));
+        var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(
+            immediateCorrection,
+            found,
+            views.Context(viewer, Language.Vietnamese)
+        );
         return command with { NeedsConsent = meetingFollowUp.Followers.Count > 0 };
     }
 

@@ -201,7 +201,11 @@ public sealed class CorrectionQueries(
         var oldResult = ResultOf(visit?.Vote, visit?.Words);
         var newResult = ResultOf(correction.Vote, correction.Words);
         if (newResult is not null)
-            follows.Add(newResult == oldResult ? context.Say($"Không đổi: {newResult.Vi}", $"Unchanged: {newResult.En}") : context.Say(newResult));
+            follows.Add(
+                newResult == oldResult
+                    ? context.Say($"Không đổi: {newResult.Vi}", $"Unchanged: {newResult.En}")
+                    : context.Say(newResult)
+            );
         if (MeetingWords.OrderWarning(found.State, found.Definition, correction, context) is { } warning)
             follows.Add(warning);
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Describe(effect, context))));

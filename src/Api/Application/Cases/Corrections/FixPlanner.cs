@@ -53,7 +53,12 @@ public sealed class FixPlanner(
         var meetingFollowUp = await followUps.PrepareMeetingFollowUpAsync(agreed, found, context);
         if (meetingFollowUp.Refusal is { } refusal)
             return [context.Say(refusal.Sentence)];
-        var (_, otherCaseEffects) = await followUps.PrepareOtherCasesAsync(meetingFollowUp, found.State, isAgreed: true, context);
+        var (_, otherCaseEffects) = await followUps.PrepareOtherCasesAsync(
+            meetingFollowUp,
+            found.State,
+            isAgreed: true,
+            context
+        );
         return [.. otherCaseEffects, .. paperFollowUps.Select(followUp => followUp.Words)];
     }
 
@@ -101,7 +106,13 @@ public sealed class FixPlanner(
         if (!proposal.To.IsEmpty)
         {
             var effectsAfterApproval = papers.Select(affected => PaperFollowUps.AfterApproval(affected, context).Words);
-            var proposed = new FixPlan(FixMethod.Propose, preview with { Follows = [.. preview.Follows, .. effectsAfterApproval] });
+            var proposed = new FixPlan(
+                FixMethod.Propose,
+                preview with
+                {
+                    Follows = [.. preview.Follows, .. effectsAfterApproval],
+                }
+            );
             return proposed with { NeedsConsent = correction.NeedsConsent };
         }
 
@@ -134,7 +145,13 @@ public sealed class FixPlanner(
                 "Bước này chưa xong. Người đang xử lý hoặc người đã nhập sửa được.",
                 "This step is not done yet. Its assignee, or whoever entered it, can correct it."
             );
-            return await PlanRequestAsync(correction, stillOpen, person => IsWorkingOn(person, openTask), found, context);
+            return await PlanRequestAsync(
+                correction,
+                stillOpen,
+                person => IsWorkingOn(person, openTask),
+                found,
+                context
+            );
         }
 
         var isAuthor = IsResponsible(context.Viewer.Person);
@@ -188,7 +205,9 @@ public sealed class FixPlanner(
             return null;
 
         var stopped = @case
-            .WorkItems.Values.Where(item => !((Accepted)decision).State.IsWorkItemOpen(item.Id) && item.Step != correction.Step)
+            .WorkItems.Values.Where(item =>
+                !((Accepted)decision).State.IsWorkItemOpen(item.Id) && item.Step != correction.Step
+            )
             .Select(item => CaseLabels.Step(item.Step, found.Definition, context).Name)
             .Select(name =>
                 context.Say($"Bước “{name}” chờ đến khi đồng chí gửi lại.", $"“{name}” is on hold until you resubmit.")

@@ -162,7 +162,9 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         {
             if (!seen.Add(other.Key))
                 return;
-            var facts = changedFields.Intersect(common).Intersect(FormFields.FindDifferingIds(other.Visit.Data, correction.Data));
+            var facts = changedFields
+                .Intersect(common)
+                .Intersect(FormFields.FindDifferingIds(other.Visit.Data, correction.Data));
             var differing = facts.Where(field => other.Node.Field(field) is not null).ToArray();
             var shared = differing
                 .Except(FormFields.FindDifferingIds(other.Visit.Data, correction.Before))
@@ -196,7 +198,10 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             ];
             var followerCountBefore = Result.Followers.Count;
             foreach (var other in others)
-                await AddCopyAsync(other, other.Visit.Sitting is null ? SameDayFields : SameDayFields.Except(SittingFields.FromRoll));
+                await AddCopyAsync(
+                    other,
+                    other.Visit.Sitting is null ? SameDayFields : SameDayFields.Except(SittingFields.FromRoll)
+                );
             if (Result.Refusal is null || !changedFields.Contains(VoteSheetFields.MeetingDate))
                 return;
             Result.Refusal = null;

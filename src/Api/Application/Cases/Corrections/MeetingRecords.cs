@@ -61,7 +61,13 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         Sitting.Find(meeting.State, meeting.Definition) is { } sitting
         && sitting.Step.Id == meeting.Step
         && meeting.Visit.Body is { } seat
-            ? await meetings.CommandsForRestrictedVotesAsync(sitting, seat, written.Before, written.Data, written.Reason)
+            ? await meetings.CommandsForRestrictedVotesAsync(
+                sitting,
+                seat,
+                written.Before,
+                written.Data,
+                written.Reason
+            )
             : [];
 
     /// <summary>Returns the steps on the same minutes of a shared sheet, and the rows of that sheet and day that are not final yet.</summary>
@@ -73,7 +79,9 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
     {
         var minutes = CasePapers
             .List(found.Entries, found.Definition, context)
-            .Find(paper => paper.Entry == correctedStep.Visit.Number && ListMinutes.IsListMinutes(paper, found.Definition));
+            .Find(paper =>
+                paper.Entry == correctedStep.Visit.Number && ListMinutes.IsListMinutes(paper, found.Definition)
+            );
         if (minutes is null)
             return ([], []);
         var others = await listed.OthersAsync(minutes, found.State, found.Definitions, context.Viewer, context);
@@ -86,7 +94,9 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
             from state in others.Append(found.State)
             from item in state.WorkItems.Values
             where
-                item.Together is { } row && row.Sheet == correctedStep.Node.Together?.Sheet && row.Organisation == minutes.Issuer
+                item.Together is { } row
+                && row.Sheet == correctedStep.Node.Together?.Sheet
+                && row.Organisation == minutes.Issuer
             where
                 item.WaitingCount is { } count
                 && Value.GetValue(count, VoteSheetFields.MeetingDate).Day == correctedStep.Visit.EventDate
@@ -100,7 +110,10 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
     /// </summary>
     internal async Task<MeetingStep[]> OnSameDayAsync(MeetingStep correctedStep, Viewer viewer)
     {
-        if (correctedStep.Visit is not { Body: { } seat, EventDate: var day } || WaitingVote.IsRestricted(correctedStep.State, correctedStep.Node))
+        if (
+            correctedStep.Visit is not { Body: { } seat, EventDate: var day }
+            || WaitingVote.IsRestricted(correctedStep.State, correctedStep.Node)
+        )
             return [];
         var scope = viewer.ForReads();
         var states = await cases.StatesAsync(scope, [.. await meetings.CasesOfDayAsync(scope, seat, day)]);

@@ -26,11 +26,17 @@ public sealed class PaperFollowUps(
     SigningStore signing
 )
 {
-    internal Task<List<AffectedPaper>> ListAffectedPapersAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
-        affectedPapers.ListAsync(proposal, found, viewer);
+    internal Task<List<AffectedPaper>> ListAffectedPapersAsync(
+        CorrectionProposed proposal,
+        FoundCase found,
+        Viewer viewer
+    ) => affectedPapers.ListAsync(proposal, found, viewer);
 
-    internal Task<MeetingFollowUp> PrepareMeetingFollowUpAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
-        meetings.PrepareAsync(proposal, found, context);
+    internal Task<MeetingFollowUp> PrepareMeetingFollowUpAsync(
+        CorrectionProposed proposal,
+        FoundCase found,
+        ViewContext context
+    ) => meetings.PrepareAsync(proposal, found, context);
 
     /// <summary>
     /// Returns the commands to the other cases of a meeting and their papers, and the sentences that describe these

@@ -34,7 +34,12 @@ public sealed partial class PaperRequests(CaseStore cases)
     /// people.
     /// </summary>
     /// <param name="shown">the request that filled the form; it counts as fulfilled even if the wording differs</param>
-    internal async Task<List<Command>> CommandsToCloseAsync(CaseId id, string paper, CorrectPaper correct, Exchange? shown)
+    internal async Task<List<Command>> CommandsToCloseAsync(
+        CaseId id,
+        string paper,
+        CorrectPaper correct,
+        Exchange? shown
+    )
     {
         var whole = (await cases.FindAsync(ReadScope.ForSystem, id))!;
         var issued = new CorrectedWords(correct.Wrong?.Trim() ?? "", correct.Right?.Trim() ?? "");

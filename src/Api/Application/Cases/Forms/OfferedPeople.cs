@@ -64,8 +64,12 @@ internal static class OfferedPeople
     }
 
     /// <summary>Marks the options of the member fields of a form that is not a task's.</summary>
-    public static FieldOption MarkNamesakes(FieldOption option, string path, IEnumerable<Field> fields, DistinctNames names) =>
-        MemberPaths([.. fields]).Contains(path) ? MarkNamesakes(option, names) : option;
+    public static FieldOption MarkNamesakes(
+        FieldOption option,
+        string path,
+        IEnumerable<Field> fields,
+        DistinctNames names
+    ) => MemberPaths([.. fields]).Contains(path) ? MarkNamesakes(option, names) : option;
 
     private static FieldOption MarkNamesakes(FieldOption option, DistinctNames names) =>
         PersonOf(option) is { } person
@@ -74,7 +78,12 @@ internal static class OfferedPeople
 
     private static OfferedSheet MarkNamesakes(OfferedSheet sheet, DistinctNames names)
     {
-        var lists = sheet.Rows.Select(list => list with { Rows = [.. list.Rows.Select(row => MarkNamesakes(row, names))] });
+        var lists = sheet.Rows.Select(list =>
+            list with
+            {
+                Rows = [.. list.Rows.Select(row => MarkNamesakes(row, names))],
+            }
+        );
         var vote = sheet.Vote is { } due ? due with { Base = MarkNamesakes(due.Base, names) } : null;
         return sheet with { Rows = [.. lists], Vote = vote };
     }

@@ -29,7 +29,9 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
             return await write(new Refusal?[commands.Count]);
         // each lock holds a connection, so the lists of one organisation share a lock
         var lockNames = rows.Select(row => $"quota {row.List.Organisation}");
-        return await locks.WithLocksAsync(lockNames, async () => await write(await RefusalsAsync(commands, rows, context)));
+        return await locks.WithLocksAsync(lockNames, async () =>
+            await write(await RefusalsAsync(commands, rows, context))
+        );
     }
 
     /// <summary>Returns the quota's refusal for each command, or null if the quota allows the grade.</summary>
@@ -138,7 +140,8 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
             )
                 continue;
             var rowsByKey = sameBallot.ToDictionary(row => $"{row.At}");
-            var all = rowsByKey.Select(row =>
+            var all = rowsByKey
+                .Select(row =>
                     row.Value.Quota.Row with
                     {
                         Key = row.Key,

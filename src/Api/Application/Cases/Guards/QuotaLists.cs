@@ -33,7 +33,8 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
     )
     {
         var readVersions = userRows.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet();
-        var ballots = userRows.GroupBy(row => row.Ballot)
+        var ballots = userRows
+            .GroupBy(row => row.Ballot)
             .ToDictionary(sameBallot => sameBallot.Key, sameBallot => sameBallot.First().Key.Case);
         var found = await sheets.ListCasesToCountAsync(
             sheet,

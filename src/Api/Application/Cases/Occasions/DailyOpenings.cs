@@ -35,7 +35,8 @@ public sealed class DailyOpenings(
     private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
 
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
-    public Task<Instant?> NextRunAsync(CancellationToken cancel = default) => schedules.NextDueAsync(ScheduleName, cancel);
+    public Task<Instant?> NextRunAsync(CancellationToken cancel = default) =>
+        schedules.NextDueAsync(ScheduleName, cancel);
 
     /// <summary>Opens the cases that are due and returns their number; 0 if it is not yet time.</summary>
     public Task<int> RunDueAsync(Instant now, CancellationToken cancel = default) => RunDueAsync(now, now.Day, cancel);

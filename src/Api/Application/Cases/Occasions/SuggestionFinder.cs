@@ -47,7 +47,9 @@ public sealed class SuggestionFinder(
             var fingerprint =
                 $"{definition.VersionId} {current.Version} {lastRowIds.Record} {lastRowIds.MemberRow} {now.Day:yyyy-MM} {periods} {unitsWithout}";
             var isUnchanged =
-                lastRuns.TryGetValue(definition.Id, out var lastRun) && lastRun.State == fingerprint && periods is not null;
+                lastRuns.TryGetValue(definition.Id, out var lastRun)
+                && lastRun.State == fingerprint
+                && periods is not null;
             if (isUnchanged)
                 await suggestions.RenewAsync(definition.Id, lastRun.Day, now.Day, cancel);
             var count =
@@ -106,7 +108,8 @@ public sealed class SuggestionFinder(
         Occasion occasion,
         DateOnly today
     ) =>
-        await coveringCampaigns.FindAsync(definition, unit, occasion.Period, referenceData.Current.Directory, today) is not null;
+        await coveringCampaigns.FindAsync(definition, unit, occasion.Period, referenceData.Current.Directory, today)
+            is not null;
 
     private async Task<bool> DropObsoleteAsync(IEnumerable<PersonId> people, Instant now)
     {

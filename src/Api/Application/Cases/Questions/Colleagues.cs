@@ -78,6 +78,8 @@ internal static class Colleagues
     private static OrganisationId OrganisationAbove(CaseState @case, ViewContext context)
     {
         var actingOrganisation = Actors.FromViewer(context.Viewer, @case.Organisation, context).Organisation;
-        return context.Organisations.Place("above", @case.Organisation, context.Today, actingBody: actingOrganisation)!.Value;
+        return context
+            .Organisations.Place("above", @case.Organisation, context.Today, actingBody: actingOrganisation)!
+            .Value;
     }
 }

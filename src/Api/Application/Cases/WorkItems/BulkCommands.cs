@@ -88,7 +88,8 @@ public sealed class BulkCommands(WorkItemCommands commands)
             [.. (request.Items ?? []).Select(item => item.Id ?? "")],
             idempotency,
             language,
-            (key, index, retryKey) => commands.CompleteAsync(viewer, key, ToRequest(request, request.Items![index]), retryKey)
+            (key, index, retryKey) =>
+                commands.CompleteAsync(viewer, key, ToRequest(request, request.Items![index]), retryKey)
         );
 
     /// <summary>Builds the ordinary completion request for one item.</summary>
@@ -129,7 +130,11 @@ public sealed class BulkCommands(WorkItemCommands commands)
         for (var index = 0; index < items.Count; index++)
         {
             var result = WorkItemKey.TryParse(items[index], out var key)
-                ? await act(key, index, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" })
+                ? await act(
+                    key,
+                    index,
+                    idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" }
+                )
                 : CommandResult.Refused(Refusals.NotFound);
             rows.Add(
                 new(

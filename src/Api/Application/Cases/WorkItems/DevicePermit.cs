@@ -35,7 +35,11 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
             return null;
         var privateFields = PrivateFieldIdsIn(step.Fields);
         var procedurePermit = ForProcedure(definition);
-        return procedurePermit with { PrivateFields = privateFields, MayCopy = procedurePermit.MayCopy && privateFields.Length == 0 };
+        return procedurePermit with
+        {
+            PrivateFields = privateFields,
+            MayCopy = procedurePermit.MayCopy && privateFields.Length == 0,
+        };
     }
 
     /// <summary>Leaves out the private fields of all steps.</summary>

@@ -44,7 +44,9 @@ public sealed class HandOver(
         var viewerOrganisations = viewer.Posts.Select(post => post.Organisation).ToHashSet();
         var people = directory
             .AllPosts.Where(post =>
-                viewerOrganisations.Contains(post.Organisation) && post.Covers(viewer.Today) && post.Person != viewer.Person
+                viewerOrganisations.Contains(post.Organisation)
+                && post.Covers(viewer.Today)
+                && post.Person != viewer.Person
             )
             .Select(post => post.Person)
             .Distinct()

@@ -117,12 +117,16 @@ internal sealed record InboxArrangement(
         }
 
         string OrganisationName(OrganisationId id) =>
-            organisationNames.TryGetValue(id, out var name) ? name : organisationNames[id] = context.OrganisationName(id);
+            organisationNames.TryGetValue(id, out var name)
+                ? name
+                : organisationNames[id] = context.OrganisationName(id);
 
         string StepName(InboxEntry row) =>
             stepNames.TryGetValue((row.DefinitionVersion, row.Step), out var name)
                 ? name
-                : stepNames[(row.DefinitionVersion, row.Step)] = CaseLabels.Step(row.Step, definitionOf(row), context).Name;
+                : stepNames[(row.DefinitionVersion, row.Step)] = CaseLabels
+                    .Step(row.Step, definitionOf(row), context)
+                    .Name;
     }
 
     // a sheet with only one row is shown as an ordinary row

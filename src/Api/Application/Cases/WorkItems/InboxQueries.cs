@@ -21,7 +21,12 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
 
     /// <summary>Returns one tab with the counts of all tabs. Without a box, it is "mine".</summary>
     /// <param name="withAssignees">whether the rows include their assignees</param>
-    public async Task<InboxView> InboxAsync(Viewer viewer, InboxQuery query, Language language, bool withAssignees = true)
+    public async Task<InboxView> InboxAsync(
+        Viewer viewer,
+        InboxQuery query,
+        Language language,
+        bool withAssignees = true
+    )
     {
         var context = views.Context(viewer, language);
         InboxArrangement.Check(query, context);
@@ -50,7 +55,13 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
             box == InboxBox.Mine && query.WithQueue
                 ? await inbox.MineAndQueueAsync(viewer.ForReads())
                 : await inbox.ReadAsync(viewer.ForReads(), box);
-        var shown = InboxArrangement.Build(open.Items, query, await CursorPositionAsync(viewer, query), DefinitionOf, context);
+        var shown = InboxArrangement.Build(
+            open.Items,
+            query,
+            await CursorPositionAsync(viewer, query),
+            DefinitionOf,
+            context
+        );
         var assignees = withAssignees
             ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem)))
             : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));

@@ -220,7 +220,9 @@ internal sealed class OpenWorkItem(
                     ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
                     : field.Help,
             LikelyDays = [.. LikelyDaysOf(field.Id).Select(DayOption)],
-            Fields = field.Fields?.Select(column => MarkKeyColumnExpected(WithLikelyDays(column, field), defined)).ToArray(),
+            Fields = field
+                .Fields?.Select(column => MarkKeyColumnExpected(WithLikelyDays(column, field), defined))
+                .ToArray(),
         };
     }
 
@@ -383,5 +385,10 @@ internal sealed class OpenWorkItem(
 
     /// <summary>A key column is not folded away, like a key field.</summary>
     private static FieldView MarkKeyColumnExpected(FieldView column, Field? table) =>
-        table?.Fields.Any(field => field.Key && field.Id == column.Id) == true ? column with { IsExpected = true } : column;
+        table?.Fields.Any(field => field.Key && field.Id == column.Id) == true
+            ? column with
+            {
+                IsExpected = true,
+            }
+            : column;
 }

@@ -78,11 +78,10 @@ public sealed class SheetCommands(
         return refusals;
     }
 
-    private async Task<(Refusal?[] Refusals, List<(int At, CaseState Case, Command Command)> Commands)> BuildCommandsAsync(
-        Viewer viewer,
-        SheetKey sheet,
-        IReadOnlyList<SheetRowRequest> rows
-    )
+    private async Task<(
+        Refusal?[] Refusals,
+        List<(int At, CaseState Case, Command Command)> Commands
+    )> BuildCommandsAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<SheetRowRequest> rows)
     {
         var open =
             rows.Count == 0
@@ -97,7 +96,8 @@ public sealed class SheetCommands(
         foreach (var (index, row) in rows.Index())
         {
             if (
-                row.Completion is { } completion && (refusals[index] = CompleteRequests.Validate(completion)) is not null
+                row.Completion is { } completion
+                    && (refusals[index] = CompleteRequests.Validate(completion)) is not null
                 || !open.TryGetValue(row.Key, out var found)
             )
                 continue;

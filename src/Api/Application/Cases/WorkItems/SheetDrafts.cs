@@ -10,7 +10,8 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 public sealed class SheetDrafts(SheetDraftStore drafts, InboxStore inbox, ReferenceDataCache referenceData)
 {
     /// <summary>Whether the viewer has work on the sheet.</summary>
-    public Task<bool> MayEditAsync(Viewer viewer, SheetKey sheet) => inbox.HasWorkOnSheetAsync(viewer.ForReads(), sheet);
+    public Task<bool> MayEditAsync(Viewer viewer, SheetKey sheet) =>
+        inbox.HasWorkOnSheetAsync(viewer.ForReads(), sheet);
 
     public Task<Draft?> FindAsync(Viewer viewer, SheetKey sheet, CancellationToken cancel = default) =>
         drafts.FindAsync(viewer.Person, sheet, cancel);

@@ -117,13 +117,19 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             if (!open.TryGetValue(line.Id, out var vote))
             {
                 items.Add(
-                    new(line.WithResult(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemTreatments.NotCalled)
+                    new(
+                        line.WithResult(item.IsVoted ? item.Result : ItemResult.Gone, context),
+                        ItemTreatments.NotCalled
+                    )
                 );
                 continue;
             }
             var entry = typed.TryGetValue(line.Id, out var row) ? row : item.Entry;
             var fitsBlock = waiting[line.Id].FitsBlock;
-            var view = new ItemFormView(line, entry is null ? DefaultTreatment(vote, fitsBlock) : ItemRows.TreatmentOf(entry))
+            var view = new ItemFormView(
+                line,
+                entry is null ? DefaultTreatment(vote, fitsBlock) : ItemRows.TreatmentOf(entry)
+            )
             {
                 FitsBlock = fitsBlock,
                 IsGraded = vote.Step.RuleOfGrades is not null,
@@ -132,7 +138,13 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             items.Add(
                 view.Way switch
                 {
-                    ItemTreatments.Separate => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
+                    ItemTreatments.Separate => await WithCountsAsync(
+                        view,
+                        vote,
+                        ItemRows.OnDay(entry, day),
+                        by,
+                        context
+                    ),
                     ItemTreatments.PutOff => view with
                     {
                         Fields = FieldViews.Build(

@@ -296,7 +296,8 @@ public sealed class WorkItemQueries(
         var items = await FullViewsAsync(fullRows, isLongList: rows.Count > LongListThreshold, context);
         if (briefRows.Count == 0)
             return items;
-        var firstViewByForm = fullRows.Zip(items)
+        var firstViewByForm = fullRows
+            .Zip(items)
             .Where(pair => pair.First.Work.Draft is null)
             .GroupBy(pair => pair.First.FormKey)
             .ToDictionary(alike => alike.Key, alike => alike.First().Second);
@@ -354,7 +355,9 @@ public sealed class WorkItemQueries(
             {
                 BaseChanged = baseChanges.NoteFor(votes[index]),
             };
-        var items = (similar.Count == 0 ? rows.Select(BuildView) : rows.AsParallel().AsOrdered().Select(BuildView)).ToList();
+        var items = (
+            similar.Count == 0 ? rows.Select(BuildView) : rows.AsParallel().AsOrdered().Select(BuildView)
+        ).ToList();
         if (similar.Count > 0)
         {
             var fullViewByForm = rows.Zip(items)

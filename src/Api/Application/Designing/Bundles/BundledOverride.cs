@@ -20,7 +20,10 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
     {
         var first = lines[0];
         var kind = OverrideKinds.Find(first.Kind);
-        var revision = string.Join(',', context.Layer.CurrentEntriesOf(first.Kind, first.Key).Select(entry => entry.Number));
+        var revision = string.Join(
+            ',',
+            context.Layer.CurrentEntriesOf(first.Kind, first.Key).Select(entry => entry.Number)
+        );
         var view = new BundleItemView(IdOf(first), kind?.Name.In(language) ?? first.Kind, first.Key, revision)
         {
             Fault = lines.FirstOrDefault(line => line.Fault is not null)?.Fault?.In(language),
@@ -44,9 +47,11 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<Propos
         return new(view, changes);
 
         string Describe(JsonElement? content) =>
-            (content is { } value ? kind.DescribeContent(first.Key, value, context) : new Text("Dùng lại bản gốc", "Default")).In(
-                language
-            );
+            (
+                content is { } value
+                    ? kind.DescribeContent(first.Key, value, context)
+                    : new Text("Dùng lại bản gốc", "Default")
+            ).In(language);
     }
 
     /// <summary>

@@ -35,7 +35,9 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
             Name = string.IsNullOrWhiteSpace(scenario.Name) ? name : scenario.Name,
             Exists = existing is not null,
             Same = existing is not null && JsonElement.DeepEquals(JsonElement.Parse(existing.Json), content),
-            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? UsesRealCellWarning.In(language) : unknown,
+            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null)
+                ? UsesRealCellWarning.In(language)
+                : unknown,
         };
         return new(view, name, json);
     }

@@ -90,12 +90,11 @@ internal sealed class PendingOverrides
     private static string ReasonOf(Definition version) =>
         $"Công bố cùng quy trình “{version.Name.Vi}”, phiên bản {version.Version}";
 
-    private static OverrideEntry WithReasonAndShippedValue(OverrideEntry entry, string reason, OverrideContext context) =>
-        entry with
-        {
-            Reason = reason,
-            Over = context.Find(OverrideKinds.Find(entry.Kind)!, entry.Key)?.ShippedAsJson,
-        };
+    private static OverrideEntry WithReasonAndShippedValue(
+        OverrideEntry entry,
+        string reason,
+        OverrideContext context
+    ) => entry with { Reason = reason, Over = context.Find(OverrideKinds.Find(entry.Kind)!, entry.Key)?.ShippedAsJson };
 
     /// <summary>A later draft inherits the file, and must not enter it again.</summary>
     private bool IsPublished(string procedure, JsonElement file) =>

@@ -59,7 +59,10 @@ public sealed class FileCheck
             .Concat(others)
             .DistinctBy(procedure => procedure.Definition.Id)
             .ToDictionary(procedure => procedure.Definition.Id);
-        if (CreateSampleOffice(workflows, [.. known.Values.Select(procedure => procedure.Definition)], today) is not { } office)
+        if (
+            CreateSampleOffice(workflows, [.. known.Values.Select(procedure => procedure.Definition)], today)
+            is not { } office
+        )
             return;
 
         var trialOf = procedures.ToDictionary(procedure => procedure, procedure => CheckAndRehearse(procedure, office));

@@ -35,7 +35,11 @@ public sealed class Flowchart
         Taken = taken.ToHashSet();
         var reached = Tree.Steps.Values.Where(step => Notes[step.Id].State != "ahead");
         var leftByJump = Tree.Steps.Values.Where(step => step.Jumps.Any(exit => TakenTarget(step, exit) is not null));
-        stepsWithUsedSidePaths = [.. reached.Select(step => step.Owner).OfType<string>(), .. leftByJump.Select(step => step.Id)];
+        stepsWithUsedSidePaths =
+        [
+            .. reached.Select(step => step.Owner).OfType<string>(),
+            .. leftByJump.Select(step => step.Id),
+        ];
     }
 
     internal Definition Definition { get; }

@@ -50,7 +50,12 @@ public sealed class ScenarioRuns(
         {
             var data = today.WithoutChangesAfter(at);
             var earlier = changes.Where(change => change.At <= at).ToArray();
-            return earlier.Length == changes.Length ? data : data with { Calendars = CalendarsAfter(earlier, today.Calendars) };
+            return earlier.Length == changes.Length
+                ? data
+                : data with
+                {
+                    Calendars = CalendarsAfter(earlier, today.Calendars),
+                };
         }
     }
 

@@ -165,9 +165,15 @@ public sealed class SimulationViews(
 
     private SimulatedWorkItemView WorkItem(SimulatedCase @case, WorkItem item)
     {
-        var firstAssignee = item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
+        var firstAssignee = item.Assignees.FirstOrDefault(assignee =>
+            item.ClaimedBy is null || assignee.Person == item.ClaimedBy
+        );
         var viewer = firstAssignee is null ? administrator : ViewerOf(firstAssignee);
-        var offer = Province.PreviewTask(@case, item.Id, firstAssignee is null ? Actor.Clock : SimulatedProvince.ActorOf(firstAssignee));
+        var offer = Province.PreviewTask(
+            @case,
+            item.Id,
+            firstAssignee is null ? Actor.Clock : SimulatedProvince.ActorOf(firstAssignee)
+        );
         var view = WorkItemViews.Build(
             @case.State,
             item,

@@ -98,7 +98,16 @@ public sealed class CaseDecisionLog(
     internal Task SettleAsync(CorrectedProcedure procedure) => database.WriteAsync([MarkSettledCall(procedure)]);
 
     internal Task LeaveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
-        WriteAsync(guard: null, by, LeftOnOldVersion, EntryOf(procedure.InForce) with { Reason = reason }, [MarkSettledCall(procedure)]);
+        WriteAsync(
+            guard: null,
+            by,
+            LeftOnOldVersion,
+            EntryOf(procedure.InForce) with
+            {
+                Reason = reason,
+            },
+            [MarkSettledCall(procedure)]
+        );
 
     private static Call MarkSettledCall(CorrectedProcedure procedure) =>
         PublicationStore.BuildSettleCall(procedure.InForce.Id, procedure.Lineage.InForce!.Origin!);

@@ -50,7 +50,11 @@ public sealed class WaitingUpdates(
             );
         if (isDraftBehind)
             return new(lineage, UpdateCause.Draft, draft!, IsMerged: false);
-        if (inForce.IsShipped && lineage.LastOwn is { } officeVersion && await HasOfficeChangesAsync(officeVersion, cancel))
+        if (
+            inForce.IsShipped
+            && lineage.LastOwn is { } officeVersion
+            && await HasOfficeChangesAsync(officeVersion, cancel)
+        )
             return new(lineage, UpdateCause.Replaced, officeVersion, IsMerged: draft?.MergedFrom == officeVersion.Id);
         return null;
     }

@@ -71,7 +71,10 @@ public sealed class CampaignQueries(
     }
 
     /// <summary>One of <see cref="RunningAsync"/>, counted for each unit directly below. Empty below a grassroots organisation.</summary>
-    internal async Task<Dictionary<OrganisationId, Tally>> CountByChildUnitAsync(OrganisationId unit, CampaignListView campaign)
+    internal async Task<Dictionary<OrganisationId, Tally>> CountByChildUnitAsync(
+        OrganisationId unit,
+        CampaignListView campaign
+    )
     {
         var reader = views.ReaderOf(unit);
         var caseCampaigns = await campaigns.ListForCaseAsync(new CaseId(Guid.Parse(campaign.Id)), default);
@@ -185,8 +188,11 @@ public sealed class CampaignQueries(
         var items = new List<CampaignListView>(visible.Count);
         foreach (var (stored, definition, hasRestrictedAccess, _, _) in visible)
         {
-            var viewerTallies = await LimitToViewerAsync(tallies[(stored.Id, stored.Step)], hasRestrictedAccess, context, path =>
-                CountPartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
+            var viewerTallies = await LimitToViewerAsync(
+                tallies[(stored.Id, stored.Step)],
+                hasRestrictedAccess,
+                context,
+                path => CountPartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
             );
             var total = TallySums.Sum(viewerTallies.Values, context.Today);
             items.Add(
@@ -571,7 +577,13 @@ public sealed class CampaignQueries(
         var stored = visible.Stored;
         if (SeesWhole(visible, context.Viewer))
             return WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel));
-        var viewerTallies = await campaigns.TalliesAtAsync(stored, ViewerOrganisations(context), context.Today, opens, cancel);
+        var viewerTallies = await campaigns.TalliesAtAsync(
+            stored,
+            ViewerOrganisations(context),
+            context.Today,
+            opens,
+            cancel
+        );
         return await LimitToViewerAsync(WithQuotas(viewerTallies), visible.HasRestrictedAccess, context, path =>
             subCases.TallyAsync(stored, path, context.Today, cancel, opens)
         );
@@ -622,7 +634,9 @@ public sealed class CampaignQueries(
 
     /// <summary>Returns the unit's path if the viewer sees it all, otherwise the viewer's paths within it.</summary>
     internal static IEnumerable<string> VisibleParts(Viewer viewer, string path) =>
-        viewer.Sees(path) ? [path] : viewer.Paths.Where(viewerPath => viewerPath.StartsWith(path, StringComparison.Ordinal));
+        viewer.Sees(path)
+            ? [path]
+            : viewer.Paths.Where(viewerPath => viewerPath.StartsWith(path, StringComparison.Ordinal));
 
     private static bool SeesWhole(VisibleCampaign visible, Viewer viewer) =>
         visible.HasRestrictedAccess || viewer.Sees(OrganisationDirectory.Everywhere);

@@ -72,7 +72,11 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
                 else if (TakesPart(subject.Organisation, opens, organisation, referenceData))
                     yield return subject;
             }
-            foreach (var subject in existing.Values.Select(found => SubjectOutsideScope(found, search)).OfType<ScopeSubject>())
+            foreach (
+                var subject in existing
+                    .Values.Select(found => SubjectOutsideScope(found, search))
+                    .OfType<ScopeSubject>()
+            )
                 yield return subject;
         }
     }

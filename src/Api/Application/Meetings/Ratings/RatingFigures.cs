@@ -71,7 +71,8 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         (ByArea, new("Khu vực", "Area")),
     ];
 
-    public static string ParseRowGrouping(string? by) => QueryValues.OneOf("by", by, Rows.Select(row => row.Id)) ?? ByUnit;
+    public static string ParseRowGrouping(string? by) =>
+        QueryValues.OneOf("by", by, Rows.Select(row => row.Id)) ?? ByUnit;
 
     /// <returns>null where the viewer sees nothing of that unit</returns>
     public async Task<RatingFiguresView?> CountAsync(
@@ -96,7 +97,11 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
                 .LastOrDefault(top);
         string? KeyOf(OrganisationId place) =>
             by == ByUnit ? UnitOf(place).ToString() : AttributeOf(by, place, context);
-        var rows = RatingTable.Build(counts.Select(entry => entry.Count), previousYearCounts.Select(entry => entry.Count), KeyOf);
+        var rows = RatingTable.Build(
+            counts.Select(entry => entry.Count),
+            previousYearCounts.Select(entry => entry.Count),
+            KeyOf
+        );
         var total = RatingTable
             .Build(counts.Select(entry => entry.Count), previousYearCounts.Select(entry => entry.Count), _ => "")
             .FirstOrDefault()
@@ -166,7 +171,9 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         if (query.Unit is { } unit)
             return
                 context.Organisations.Find(new(unit)) is not null
-                && viewer.Paths.Any(path => IsSameBranch(context.Organisations.PathPrefixAt(new(unit), context.Today), path))
+                && viewer.Paths.Any(path =>
+                    IsSameBranch(context.Organisations.PathPrefixAt(new(unit), context.Today), path)
+                )
                 ? new OrganisationId(unit)
                 : null;
         return viewer

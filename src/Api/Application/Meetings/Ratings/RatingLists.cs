@@ -78,7 +78,15 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         if (await PlacesAsync(query, YearsRunning.BestGrade, false, context, cancel) is not { } places)
             return null;
         var needed = context.Rules.GetValue(ConsecutiveYearsRule, new DateOnly(query.Year, 12, 31)).Count;
-        var scanned = await ReadAsync(places.Places, query, YearsRunning.BestGrade, false, cursor, MaxScanned + 1, cancel);
+        var scanned = await ReadAsync(
+            places.Places,
+            query,
+            YearsRunning.BestGrade,
+            false,
+            cursor,
+            MaxScanned + 1,
+            cancel
+        );
         var years = await store.YearsAsync(
             scanned.Take(MaxScanned).Select(rating => rating.Rating.Person).OfType<PersonId>(),
             cancel

@@ -105,7 +105,13 @@ public sealed class AgendaItemCommands(
             return [];
         var corrected = events.Skip(index).OfType<StepCorrected>().LastOrDefault(later => later.Step == held.Step);
         var previousForm = corrected?.Data ?? held.Data;
-        return await meetings.CommandsForRestrictedVotesAsync(sitting, seat, previousForm, form, ReasonOfNewEntry(sitting));
+        return await meetings.CommandsForRestrictedVotesAsync(
+            sitting,
+            seat,
+            previousForm,
+            form,
+            ReasonOfNewEntry(sitting)
+        );
     }
 
     private static string ReasonOfNewEntry(Sitting sitting) =>

@@ -57,5 +57,7 @@ internal static class ItemRows
     }
 
     public static string TreatmentOf(JsonElement? entry) =>
-        entry is { } row ? Value.TextAt(row, ItemTreatments.Field) ?? ItemTreatments.Separate : ItemTreatments.NotCalled;
+        entry is { } row
+            ? Value.TextAt(row, ItemTreatments.Field) ?? ItemTreatments.Separate
+            : ItemTreatments.NotCalled;
 }

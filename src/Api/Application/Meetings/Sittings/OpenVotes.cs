@@ -67,7 +67,10 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         var assignedVotes = List(await RestrictedCasesAsync(viewer, seat, viewer.Today))
             .Where(vote => vote.IsRestricted && vote.Item.Sitting?.Case != sitting.Case.Id)
             .Where(vote => vote.Item.Assignees.Any(assignee => assignee.Person == viewer.Person));
-        return [.. (await WithSeatsAsync(assignedVotes)).Where(found => found.Seat == seat).Select(found => found.Vote)];
+        return
+        [
+            .. (await WithSeatsAsync(assignedVotes)).Where(found => found.Seat == seat).Select(found => found.Vote),
+        ];
     }
 
     private async Task<IEnumerable<(UncountedVote Vote, Seat Seat)>> WaitingInCasesOfAsync(OrganisationId organisation)

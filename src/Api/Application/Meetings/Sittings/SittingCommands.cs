@@ -77,7 +77,9 @@ public sealed class SittingCommands(
 
         var agenda = plan is { Calls: { } tried, Writes: false } ? await itemCommands.DryRunAsync(tried, context) : [];
         var toWrite = plan is { Calls: { } planned, Writes: true } ? planned : [];
-        var restrictedUpdates = plan.Writes ? await itemCommands.CommandsForRestrictedVotesAsync(sitting, plan.Form, context.Viewer) : [];
+        var restrictedUpdates = plan.Writes
+            ? await itemCommands.CommandsForRestrictedVotesAsync(sitting, plan.Form, context.Viewer)
+            : [];
         var result = await itemCommands.GuardAsync(toWrite, context, guarded =>
             runner.RunUnlessLastRefusedAsync(
                 runCommand => ChangeAgendaAsync(guarded, runCommand),

@@ -53,7 +53,12 @@ public sealed class SittingQueries(
             context.Organisations.Bodies.LabelOf(seat.Body).In(context.Language),
             sitting.Day,
             Items: [.. sitting.Items.Select(ViewOf)],
-            Restricted: [.. restrictedCases.SelectMany(state => PlacedIn(state, sitting, context)).OrderBy(item => item.Position)]
+            Restricted:
+            [
+                .. restrictedCases
+                    .SelectMany(state => PlacedIn(state, sitting, context))
+                    .OrderBy(item => item.Position),
+            ]
         )
         {
             IsRecorded = sitting.IsRecorded,

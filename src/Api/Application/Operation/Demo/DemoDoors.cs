@@ -98,7 +98,13 @@ public sealed class DemoDoors(
         return new(showcase.Door, await FindStarterAsync(showcase, language));
     }
 
-    private DemoDoorView ViewOfWaitingCase(DemoDoor door, CaseState state, WorkItem item, DemoLogin login, Language language)
+    private DemoDoorView ViewOfWaitingCase(
+        DemoDoor door,
+        CaseState state,
+        WorkItem item,
+        DemoLogin login,
+        Language language
+    )
     {
         var definition = views.Definition(state);
         var phases = definition.Layout.Phases;

@@ -30,7 +30,10 @@ public sealed class HealthWatch(
         if (previouslyFailed.SequenceEqual(failed.Select(KeyOf)))
             return;
         var newlyFailed = Array.FindAll(failed, check => !previouslyFailed.Contains(KeyOf(check)));
-        await store.SaveAsync(failed.Select(KeyOf), newlyFailed.Length > 0 ? await BuildEmailCallsAsync(newlyFailed) : []);
+        await store.SaveAsync(
+            failed.Select(KeyOf),
+            newlyFailed.Length > 0 ? await BuildEmailCallsAsync(newlyFailed) : []
+        );
     }
 
     /// <summary>The key includes the urgency, so a check that becomes more urgent is reported again.</summary>
@@ -50,7 +53,14 @@ public sealed class HealthWatch(
         return
         [
             .. recipients.Select(recipient =>
-                outbox.BuildQueueCall($"{key}/{recipient.Person}", MailKinds.Health, recipient.Person, recipient.Name, content, clock.Now)
+                outbox.BuildQueueCall(
+                    $"{key}/{recipient.Person}",
+                    MailKinds.Health,
+                    recipient.Person,
+                    recipient.Name,
+                    content,
+                    clock.Now
+                )
             ),
         ];
     }

@@ -66,7 +66,8 @@ internal sealed class SafetyChecks(
             );
         var expiryDate = DateOnly.FromDateTime(served.NotAfter).Print();
         var timeLeft = served.NotAfter - time.GetUtcNow();
-        var matchesAddress = PublicAddress.Read(configuration) is not { } address || served.MatchesHostname(address.IdnHost);
+        var matchesAddress =
+            PublicAddress.Read(configuration) is not { } address || served.MatchesHostname(address.IdnHost);
         if (matchesAddress && timeLeft > SiteCertificate.RenewalTime)
             return HealthFinding.Fine(
                 Certificate,

@@ -19,7 +19,11 @@ public enum OfficeKind
 
 /// <summary>Records that one committee uses the system alone, or that its province has joined later.</summary>
 [Singleton]
-public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache referenceData, TwoPersonRule twoPersonRule)
+public sealed class OfficeCommands(
+    RegisterCommands register,
+    ReferenceDataCache referenceData,
+    TwoPersonRule twoPersonRule
+)
 {
     /// <summary>The code of the province until somebody enters the real one.</summary>
     public const string PlaceholderCode = "000";

@@ -45,7 +45,9 @@ internal sealed class RolloutColumns(
         var unitSwitch = SwitchesOf(group).Get(unit).AsOf(today);
         if (!unitSwitch.IsOn)
             return new(group.Id, RolloutStates.Off, From: null, LacksFirstDay: false);
-        var automaticProcedures = group.Procedures.Where(procedure => procedure is { OpensByItself: true, AwaitsOrder: false });
+        var automaticProcedures = group.Procedures.Where(procedure =>
+            procedure is { OpensByItself: true, AwaitsOrder: false }
+        );
         var lacksFirstDay = automaticProcedures.Any(procedure =>
             !current.InUse.FirstDayHasCome(procedure.Id, unit, unitSwitch.From ?? today)
         );

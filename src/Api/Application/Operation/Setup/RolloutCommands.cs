@@ -111,7 +111,9 @@ public sealed class RolloutCommands(
         await transaction.CommitAsync([
             .. acceptanceCalls,
             after.Board.BuildStoreCall(),
-            .. change.OpensAtOnce ? [ScheduleStore.BuildMakeDueCall(DailyOpenings.ScheduleName, now)] : Array.Empty<Call>(),
+            .. change.OpensAtOnce
+                ? [ScheduleStore.BuildMakeDueCall(DailyOpenings.ScheduleName, now)]
+                : Array.Empty<Call>(),
             .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.BuildSetCalls(changed.Key, changed.Value)),
             .. SuggestionStore.BuildDeleteCalls(withdrawn),
             .. await AuditLog.BuildAddCallsAsync(transaction, now, by.Person, by.Name, [.. entries]),

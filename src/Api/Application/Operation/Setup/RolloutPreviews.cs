@@ -50,7 +50,9 @@ public sealed class RolloutPreviews(
         var byAwaitsOrder = current
             .Definitions.PublishedOrSwitchedOff.Where(definition => moves.Any(move => move.Group == definition.Topic))
             .ToLookup(definition => current.Definitions.IsOff(definition.Id));
-        var startingGroupsAndUnits = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
+        var startingGroupsAndUnits = moves
+            .SelectMany(move => move.Units, (move, unit) => (move.Group, unit))
+            .ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));
         var assumed = await assumptions.ListAsync(byAwaitsOrder[false].Select(definition => definition.Id), language);
         return new(

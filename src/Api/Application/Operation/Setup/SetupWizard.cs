@@ -74,8 +74,16 @@ public sealed class SetupWizard(
         ];
         SetupStepView[] steps =
         [
-            CompletedStep("server", context.Say("Máy chủ, người quản trị", "Server and administrator"), viewer.UserName),
-            CompletedStep("password", context.Say("Mật khẩu của đồng chí", "Your password"), context.Say("Đã đặt", "Set")),
+            CompletedStep(
+                "server",
+                context.Say("Máy chủ, người quản trị", "Server and administrator"),
+                viewer.UserName
+            ),
+            CompletedStep(
+                "password",
+                context.Say("Mật khẩu của đồng chí", "Your password"),
+                context.Say("Đã đặt", "Set")
+            ),
             OfficeStep(kind, context),
             .. needed,
             .. later.Select(step => step with { CanWait = true }),

@@ -28,7 +28,8 @@ public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries
     public Task<int> SendAgainAsync(Viewer viewer, IReadOnlyCollection<string> ids) =>
         ChangeFailingAsync(viewer, ids, SentAgain, outbox.BuildRequeueCall);
 
-    public Task<int> GiveUpAsync(Viewer viewer, string id) => ChangeFailingAsync(viewer, [id], GivenUp, WebhookOutbox.BuildDropCall);
+    public Task<int> GiveUpAsync(Viewer viewer, string id) =>
+        ChangeFailingAsync(viewer, [id], GivenUp, WebhookOutbox.BuildDropCall);
 
     private async Task<int> ChangeFailingAsync(
         Viewer viewer,

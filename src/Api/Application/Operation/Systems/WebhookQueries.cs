@@ -82,7 +82,9 @@ public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections
 
     private WebhookView ViewOf(Webhook message, FoundCase found, Language language)
     {
-        var step = found.FindMessage(message.Id) is { } sent ? found.Definition.Nodes.GetValueOrDefault(sent.Step) : null;
+        var step = found.FindMessage(message.Id) is { } sent
+            ? found.Definition.Nodes.GetValueOrDefault(sent.Step)
+            : null;
         return new(message, connections.NameOf(message.Connection), found.State.Number, step?.Label.In(language) ?? "");
     }
 }

@@ -89,7 +89,8 @@ internal sealed class PaperBookEdit(
     /// After a restore, a book gives no number until somebody confirms its last issued number. Returns that refusal, or
     /// null if no confirmation is needed.
     /// </summary>
-    public Task<Refusal?> CheckLastNumberConfirmedAsync() => UnconfirmedBooks.RefusalOfAsync(session.ReadAsync, ledger.Book);
+    public Task<Refusal?> CheckLastNumberConfirmedAsync() =>
+        UnconfirmedBooks.RefusalOfAsync(session.ReadAsync, ledger.Book);
 
     public void Add(IEnumerable<Call> more) => calls.AddRange(more);
 
@@ -99,7 +100,12 @@ internal sealed class PaperBookEdit(
         var numbersText = numbers.All(number => number.Letter.Length == 0)
             ? NumberRange.Written(NumberRange.FromSerials(numbers.Select(number => number.Serial)))
             : string.Join(", ", AffectedNumbers);
-        audit = (act, numbers.Count == 1 ? AffectedNumbers[0] : $"{numbersText} ({ledger.Book.Series})", detail, reason);
+        audit = (
+            act,
+            numbers.Count == 1 ? AffectedNumbers[0] : $"{numbersText} ({ledger.Book.Series})",
+            detail,
+            reason
+        );
     }
 
     public void Audit(AuditAct act, string number, string? detail, string? reason)

@@ -501,7 +501,9 @@ public sealed partial class PaperCommands(
         {
             bool? hasSameBody = null;
             await session.ReadAsync(
-                AuditLog.BuildEarlierRequestQuery(idempotency, (hash, _, _) => hasSameBody = hash == idempotency.BodyHash)
+                AuditLog.BuildEarlierRequestQuery(idempotency, (hash, _, _) =>
+                    hasSameBody = hash == idempotency.BodyHash
+                )
             );
             if (hasSameBody is { } repeats)
                 return repeats ? new PaperActAnswer([], [], Repeated: true) : Idempotency.KeyReused;

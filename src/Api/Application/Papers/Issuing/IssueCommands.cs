@@ -46,7 +46,9 @@ public sealed class IssueCommands(
         var commands = new List<(CaseId, Command)>();
         foreach (var document in documents.Value)
         {
-            var ready = document.Sheet is null ? await waitingDocuments.DryRunAsync(viewer, document.Keys[0], date) : PaperIsList;
+            var ready = document.Sheet is null
+                ? await waitingDocuments.DryRunAsync(viewer, document.Keys[0], date)
+                : PaperIsList;
             if (ready.IsRefused)
                 obstacles.Add(document, ready.Refusal);
             else if (await CheckAsync(viewer, ready.Value, date) is { } refusal)

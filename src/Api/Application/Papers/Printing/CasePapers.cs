@@ -92,7 +92,10 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         Definition definition,
         ViewContext context,
         int? sketchEntry = null
-    ) => new CasePapers(definition, context.Organisations, context.Competence) { SketchEntry = sketchEntry }.Read(entries);
+    ) =>
+        new CasePapers(definition, context.Organisations, context.Competence) { SketchEntry = sketchEntry }.Read(
+            entries
+        );
 
     private ImmutableList<CasePaper> Read(IEnumerable<CaseEntry> entries)
     {

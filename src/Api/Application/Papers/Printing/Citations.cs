@@ -16,7 +16,9 @@ public sealed partial class Citations(RuleBook rules)
         var texts = NextText()
             .Split(Remark().Replace(basis, ""))
             .Select(text => DashedDate().Replace(text, WithSlashes));
-        return on is { } day ? texts.Select(text => CitationInForce(text, day)).Where(text => !IsDatedAfter(text, day)) : texts;
+        return on is { } day
+            ? texts.Select(text => CitationInForce(text, day)).Where(text => !IsDatedAfter(text, day))
+            : texts;
     }
 
     /// <summary>Joins citations so that each text appears once, with all its articles.</summary>

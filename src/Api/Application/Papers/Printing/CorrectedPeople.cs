@@ -13,7 +13,12 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// birth, it reveals only a year.
 /// </summary>
 [Singleton]
-public sealed class CorrectedPeople(ListedCases listedCases, PersonStore register, MemberStore members, Namesakes namesakes)
+public sealed class CorrectedPeople(
+    ListedCases listedCases,
+    PersonStore register,
+    MemberStore members,
+    Namesakes namesakes
+)
 {
     /// <summary>Returns what differs today, for the notice on a paper that gets no correction sheet.</summary>
     internal async Task<List<LaterCorrection>> FindOutdatedAsync(PaperInCase wanted, string html, ViewContext context)
@@ -148,7 +153,11 @@ public sealed class CorrectedPeople(ListedCases listedCases, PersonStore registe
         // a namesake has no note beside their date of birth
         if (!hasNote && !((withNote == name || isSubject) && HasWholeName(text, name)))
             yield break;
-        if (renamed is not null && PersonNames.FixCapitalisation(renamed.Record.Name) is var rightName && rightName != name)
+        if (
+            renamed is not null
+            && PersonNames.FixCapitalisation(renamed.Record.Name) is var rightName
+            && rightName != name
+        )
             yield return new(
                 renamed.RecordedAt.Day,
                 new(hasNote ? $"Họ và tên của {withNote}" : "Họ và tên", name, rightName)

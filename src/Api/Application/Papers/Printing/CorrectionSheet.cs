@@ -110,7 +110,10 @@ internal static class CorrectionSheet
         {
             (null, MergeFieldRevision.First) => FormChanges.CompareWholeRows(correction.Step!, definition, context),
             (null, _) => FormChanges.Describe(correction.Step!, definition, seesPrivate: false, context),
-            ({ } amendment, MergeFieldRevision.First) => [new(CorrectedWords.Unlabelled, amendment.Wrong, amendment.Right)],
+            ({ } amendment, MergeFieldRevision.First) =>
+            [
+                new(CorrectedWords.Unlabelled, amendment.Wrong, amendment.Right),
+            ],
             ({ } amendment, _) => new CorrectedWords(amendment.Wrong, amendment.Right).Rows(),
         };
 }

@@ -137,7 +137,13 @@ public sealed partial class FrozenPapers(
         var content = await printer.PrintAsync(original, fullCase, provinceReader, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
-            new(owningCase, key, listedCount, await IsUnrestrictedAsync(content, original, fullCase, provinceReader), json),
+            new(
+                owningCase,
+                key,
+                listedCount,
+                await IsUnrestrictedAsync(content, original, fullCase, provinceReader),
+                json
+            ),
             views.Context(provinceReader, Language.Vietnamese).Now,
             cancel
         );

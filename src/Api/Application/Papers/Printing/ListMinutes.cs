@@ -29,7 +29,9 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
     public MergeFields BuildHeading()
     {
         var mostCommon = Facts.ToDictionary(fact => fact.Field, fact => MostCommonValue(fact.Field));
-        var heading = new MergeFields(votes.MaxBy(vote => mostCommon.Count(fact => TextAt(vote, fact.Key) == fact.Value))!);
+        var heading = new MergeFields(
+            votes.MaxBy(vote => mostCommon.Count(fact => TextAt(vote, fact.Key) == fact.Value))!
+        );
         foreach (var (field, value) in mostCommon.Where(fact => fact.Value is not null))
             heading[field] = value;
 

@@ -202,7 +202,9 @@ public sealed class ListedCases(
             || rule.Content is not GradesRule { Grades: var grades }
         )
             return [];
-        var counted = rows.Where(row => row.Definition.Id == definition.Id && row.State.Written.ContainsKey(lastBallot.Id))
+        var counted = rows.Where(row =>
+                row.Definition.Id == definition.Id && row.State.Written.ContainsKey(lastBallot.Id)
+            )
             .Select(row => (row.State, lastBallot.Id))
             .ToArray();
         OfferedQuota[] quotas =

@@ -157,7 +157,9 @@ public sealed class MergeFieldBuilder(
         root["grounds"] = Citations.Join(
             Grounds()
                 .Where(ground => ground.Cited is not null)
-                .SelectMany(ground => citations.List(ground.Cited!, IsBoundToAnotherDay(ground.Rule) ? null : paper.Date))
+                .SelectMany(ground =>
+                    citations.List(ground.Cited!, IsBoundToAnotherDay(ground.Rule) ? null : paper.Date)
+                )
         );
         var paperFields = BuildPaper();
         paperFields["listed"] = ListedGrades.DescribeSubjects(List);
@@ -279,7 +281,8 @@ public sealed class MergeFieldBuilder(
                     yield return (new(rule.Vi, rule.En), rule.Id);
     }
 
-    private bool IsBoundToAnotherDay(string? rule) => rule is not null && definition.RulesOn.Any(bound => bound.Matches(rule));
+    private bool IsBoundToAnotherDay(string? rule) =>
+        rule is not null && definition.RulesOn.Any(bound => bound.Matches(rule));
 
     /// <summary>Returns the people whose names the paper may need.</summary>
     public static IReadOnlyCollection<PersonId> PeopleIn(
@@ -329,7 +332,9 @@ public sealed class MergeFieldBuilder(
 
     private string NumberOf(IssuedPaper numbered)
     {
-        var issued = Issued.FirstOrDefault(issued => issued.Paper.Matches(numbered.Code, numbered.Number, numbered.Date));
+        var issued = Issued.FirstOrDefault(issued =>
+            issued.Paper.Matches(numbered.Code, numbered.Number, numbered.Date)
+        );
         return issued is null ? numbered.Number : InFull(numbered.Number, issued.Series);
     }
 
@@ -588,7 +593,9 @@ public sealed class MergeFieldBuilder(
         if (visit.Outcome == Vote.Reached)
             mergeFields["reached"] = true;
         mergeFields["excluded"] = ExclusionReasons
-            .ListForMinutes([.. vote.Excluded.Select(voter => (voter.Person, DistinctName(voter.Person), ReasonOf(voter)))])
+            .ListForMinutes([
+                .. vote.Excluded.Select(voter => (voter.Person, DistinctName(voter.Person), ReasonOf(voter))),
+            ])
             .Select(pair => MergeFields(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
         return mergeFields;
@@ -600,7 +607,8 @@ public sealed class MergeFieldBuilder(
     }
 
     /// <summary>The rule value by "id@version", as part of a sentence.</summary>
-    private string? DescribeRuleVersion(string ruleVersion) => context.Rules.Find(ruleVersion) is { } rule ? WithSource(rule) : null;
+    private string? DescribeRuleVersion(string ruleVersion) =>
+        context.Rules.Find(ruleVersion) is { } rule ? WithSource(rule) : null;
 
     /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
     private string RuleFromStoredSentence(string sentence)
@@ -626,9 +634,7 @@ public sealed class MergeFieldBuilder(
         if (data.ValueKind != JsonValueKind.Object)
             return mergeFields;
         foreach (
-            var (field, view) in fields.Zip(
-                FieldViews.Build(fields, FormSources.None with { Values = data }, context)
-            )
+            var (field, view) in fields.Zip(FieldViews.Build(fields, FormSources.None with { Values = data }, context))
         )
         {
             if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } text)
@@ -649,7 +655,9 @@ public sealed class MergeFieldBuilder(
                     paper.Date
                 ),
                 // the subject's name, typed again
-                FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.FixCapitalisation(text),
+                FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.FixCapitalisation(
+                    text
+                ),
                 _ => text,
             };
             if (
@@ -737,7 +745,8 @@ public sealed class MergeFieldBuilder(
     private string NameOf(OrganisationId id) =>
         context.Organisations.Find(id)?.WithNameAt(entry.At).Name ?? context.Organisations.NameOf(id);
 
-    private string NameOf(PersonId id) => PersonNames.FixCapitalisation(people.GetValueOrDefault(id) ?? context.BareNameOf(id));
+    private string NameOf(PersonId id) =>
+        PersonNames.FixCapitalisation(people.GetValueOrDefault(id) ?? context.BareNameOf(id));
 
     private string DistinctName(PersonId id) => Namesakes.GetName(id, NameOf(id));
 
@@ -747,8 +756,7 @@ public sealed class MergeFieldBuilder(
     private string CommitteeNameOf(OrganisationId id) => CommitteeNames.GetName(NameOf(id));
 
     private string? ParentName(OrganisationId id) =>
-        context.Organisations.Find(id) is not null
-        && context.Organisations.AncestorsAt(id, paper.Date) is [var up, ..]
+        context.Organisations.Find(id) is not null && context.Organisations.AncestorsAt(id, paper.Date) is [var up, ..]
             ? NameOf(up)
             : null;
 

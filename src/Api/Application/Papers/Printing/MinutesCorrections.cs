@@ -13,7 +13,12 @@ internal sealed record MinutesChange(DateOnly On, string? Row, FormChange Change
 
 /// <summary>Finds what was corrected on <see cref="ListMinutes"/>, in any of their cases that the reader may see.</summary>
 [Singleton]
-public sealed class MinutesCorrections(ListedCases listedCases, CaseStore cases, MemberStore members, ViewContexts views)
+public sealed class MinutesCorrections(
+    ListedCases listedCases,
+    CaseStore cases,
+    MemberStore members,
+    ViewContexts views
+)
 {
     /// <summary>
     /// Each row needs a read of its case's history. Minutes with more rows show only the corrections of the case from
@@ -31,7 +36,8 @@ public sealed class MinutesCorrections(ListedCases listedCases, CaseStore cases,
         var changes = new List<MinutesChange>();
         foreach (var row in rows.Where(row => rows.Length <= MaxRows || row.State.Id == found.State.Id))
         {
-            var rowCase = row.State.Id == found.State.Id ? found : await cases.FindAsync(reader.ForReads(), row.State.Id);
+            var rowCase =
+                row.State.Id == found.State.Id ? found : await cases.FindAsync(reader.ForReads(), row.State.Id);
             if (rowCase is not null)
                 changes.AddRange(await ListForRowAsync(row, rowCase, context));
         }

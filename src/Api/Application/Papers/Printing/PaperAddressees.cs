@@ -4,7 +4,12 @@ namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>Names the committees to which a paper goes. It uses the tree of the paper's day, and the names known when the paper was made.</summary>
 /// <param name="caseOrganisation">the organisation of the case</param>
-internal sealed class PaperAddressees(CasePaper paper, OrganisationId caseOrganisation, OrganisationDirectory tree, Instant madeAt)
+internal sealed class PaperAddressees(
+    CasePaper paper,
+    OrganisationId caseOrganisation,
+    OrganisationDirectory tree,
+    Instant madeAt
+)
 {
     public AddresseeNames Names(Competence? competence) =>
         new(Grassroots, Between, Decider(competence)) { AboveDecider = AboveDecider(competence) };

@@ -147,7 +147,10 @@ public sealed class PaperCorrections(
         if (paper is not { Definition.List: true, Number: { } number })
             return [];
         var issuingCases = await laterPapers.CasesAsync(paper.Issuer, paper.Definition.Code, number, paper.Date);
-        if (issuingCases.Count == 0 || context.Organisations.PathPrefixAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
+        if (
+            issuingCases.Count == 0
+            || context.Organisations.PathPrefixAt(paper.Issuer, paper.Date) is not { Length: > 0 } path
+        )
             return [];
 
         if (found.State.CampaignAt(paper.Issuer, context.Organisations, paper.Date) is { Case: var campaign })

@@ -183,7 +183,13 @@ public sealed class PaperPrinter(
             return 0;
         var context = views.Context(reader, Language.Vietnamese);
         return (
-            await listedCases.RowsOfAsync(paper, StateAfterEntry(found.Entries, paper.Entry), found.Definitions, reader, context)
+            await listedCases.RowsOfAsync(
+                paper,
+                StateAfterEntry(found.Entries, paper.Entry),
+                found.Definitions,
+                reader,
+                context
+            )
         ).Length;
     }
 

@@ -22,7 +22,13 @@ public sealed class VoidRows(ListedCases listedCases, CaseStore cases, ViewConte
             return [];
 
         var stateAtIssue = PaperPrinter.StateAfterEntry(found.Entries, paper.Entry);
-        var others = await listedCases.OthersAsync(paper, stateAtIssue, found.Definitions, views.ProvinceReader(), context);
+        var others = await listedCases.OthersAsync(
+            paper,
+            stateAtIssue,
+            found.Definitions,
+            views.ProvinceReader(),
+            context
+        );
         var byIsListed = others.ToLookup(IsOnList);
         if (paper.LapsedOn is not null && !byIsListed[true].Any())
             return [];

@@ -99,7 +99,10 @@ public sealed class ApprovalCommands(
                         },
             }
         );
-        var batch = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.BuildAnswerCall));
+        var batch = new ManyCommands(
+            await RemarksAsync(viewer, answered),
+            answered.ConvertAll(signing.BuildAnswerCall)
+        );
         var areStillWaiting = false;
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
         {

@@ -64,7 +64,11 @@ public sealed class NumberedPapers(
             && roots.AreConfigured
             && (await signing.IssuersAsync()).Contains(paper.Issuer);
         var organisations = views.Context(viewer, Language.Vietnamese).Organisations;
-        var signer = new PaperSigner(paper, PaperPrinter.StateAfterEntry(visibleCase.Entries, paper.Entry), organisations).Holder;
+        var signer = new PaperSigner(
+            paper,
+            PaperPrinter.StateAfterEntry(visibleCase.Entries, paper.Entry),
+            organisations
+        ).Holder;
         return new(visibleCase.State, paper, printed)
         {
             FilesKey = seesWholeText ? filesKey : null,

@@ -5,7 +5,12 @@ namespace Procedures.Api.Application.Papers.Signing;
 
 /// <summary>Hands out a paper's PDF for signing.</summary>
 [Singleton]
-public sealed class SigningOriginals(NumberedPapers numberedPapers, PaperPdfs pdfs, SignedFileStore files, SigningRoots roots)
+public sealed class SigningOriginals(
+    NumberedPapers numberedPapers,
+    PaperPdfs pdfs,
+    SignedFileStore files,
+    SigningRoots roots
+)
 {
     /// <summary>
     /// Two renderings of a paper differ in their bytes, so the first one is stored and handed out from then on.
@@ -15,7 +20,8 @@ public sealed class SigningOriginals(NumberedPapers numberedPapers, PaperPdfs pd
     {
         if (
             !roots.AreConfigured
-            || await numberedPapers.FindAsync(viewer, id, paper) is not { TakesSignatures: true, FilesKey: { } key } found
+            || await numberedPapers.FindAsync(viewer, id, paper)
+                is not { TakesSignatures: true, FilesKey: { } key } found
         )
             return null;
         var content = await files.ContentAsync(key, SignedFileStore.Original)

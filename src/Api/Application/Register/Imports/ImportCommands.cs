@@ -217,7 +217,10 @@ public sealed class ImportCommands(
                     : await OrganisationImportStore.ConfirmAsync(transaction, locked, directory, clock.Now);
             var guarded = new GuardedImport(number, locked.Version);
             var title = new Text($"Nhập tệp {locked.FileName}", $"Import {locked.FileName}");
-            if (await CheckTwoPersonRuleAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
+            if (
+                await CheckTwoPersonRuleAsync(transaction, guard, guarded, title, addresses, written) is
+                { } guardRefusal
+            )
                 return guardRefusal;
             var confirmCall = await ImportStore.BuildConfirmCallAsync(transaction, number, auditEntry, written.Outcome);
             var detail = ImportWords.Written(locked.Kind, written.Outcome.Written, locked.Counts);
@@ -260,7 +263,10 @@ public sealed class ImportCommands(
                     : await OrganisationImportStore.UndoAsync(transaction, locked, directory);
             var guarded = new GuardedImportUndo(number);
             var title = new Text($"Hoàn tác việc nhập tệp {locked.FileName}", $"Undo the import of {locked.FileName}");
-            if (await CheckTwoPersonRuleAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
+            if (
+                await CheckTwoPersonRuleAsync(transaction, guard, guarded, title, addresses, written) is
+                { } guardRefusal
+            )
                 return guardRefusal;
             var detail = ImportWords.Undone(locked.Kind, written.Outcome);
             await transaction.CommitAsync([
@@ -314,8 +320,10 @@ public sealed class ImportCommands(
     }
 
     /// <summary>Runs one transaction under the two-person rule. Also returns whether open work must be re-routed.</summary>
-    private Task<Result<bool>> RunGuardedAsync(Viewer viewer, Func<ITransaction, AccessGuard, Task<Result<bool>>> write) =>
-        twoPersonRule.GuardAsync(ActingUser.From(viewer), guard => database.RunAsync(
+    private Task<Result<bool>> RunGuardedAsync(
+        Viewer viewer,
+        Func<ITransaction, AccessGuard, Task<Result<bool>>> write
+    ) => twoPersonRule.GuardAsync(ActingUser.From(viewer), guard => database.RunAsync(
                 async transaction =>
                 {
                     await guard.BeginAsync(transaction);
@@ -415,7 +423,11 @@ public sealed class ImportCommands(
                 var remarks = staged.RemarksJson is { } json ? ImportJson.Read<LineRemarks>(json) : LineRemarks.Nothing;
                 var isUnresolved = staged.State is RowState.Conflict or RowState.Error;
                 var choices = row.Remarks.Choices.Concat(remarks.Choices.IsDefault ? [] : remarks.Choices);
-                remarks = remarks with { Reason = isUnresolved ? remarks.Reason : row.Remarks.Reason, Choices = [.. choices.DistinctBy(choice => choice.Id)] };
+                remarks = remarks with
+                {
+                    Reason = isUnresolved ? remarks.Reason : row.Remarks.Reason,
+                    Choices = [.. choices.DistinctBy(choice => choice.Id)],
+                };
                 staged = staged with { Line = ImportJson.Write(row.Line), RemarksJson = ImportJson.Write(remarks) };
                 calls.Add(staged.BuildReplaceCall(import.Number));
             }

@@ -51,7 +51,12 @@ internal static class ImportWords
         };
 
     /// <summary>A value as people write it.</summary>
-    public static string? FormatValue(string field, string? value, OrganisationDirectory directory, Language language) =>
+    public static string? FormatValue(
+        string field,
+        string? value,
+        OrganisationDirectory directory,
+        Language language
+    ) =>
         (field, value) switch
         {
             (_, null) => null,
@@ -68,7 +73,10 @@ internal static class ImportWords
             (OrganisationMatching.Area, "urban") => language.Say("đô thị", "urban"),
             (OrganisationMatching.Area, "rural") => language.Say("nông thôn", "rural"),
             (OrganisationMatching.Area, "mountain") => language.Say("miền núi", "mountainous"),
-            (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => FlagLabel(flag, language))),
+            (OrganisationMatching.Flags, _) => string.Join(
+                ", ",
+                value.Split(',').Select(flag => FlagLabel(flag, language))
+            ),
             (LineComparison.Mark, _) => MarkLabel(value).In(language),
             _ => value,
         };

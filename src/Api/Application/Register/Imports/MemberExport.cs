@@ -210,8 +210,10 @@ public sealed class MemberExport(
                     (Roles.CellDeputy, true, _) => "Phó bí thư chi bộ",
                     (Roles.CommitteeSecretary, _, true) => "Bí thư Đảng ủy",
                     (Roles.StandingDeputySecretary, _, true) => "Phó bí thư thường trực Đảng ủy",
-                    (var customRole, var inCell, var isAbove) when (inCell || isAbove) && !Roles.Shipped.IsKnown(customRole) =>
-                        directory.Roles.NameOf(customRole),
+                    (var customRole, var inCell, var isAbove)
+                        when (inCell || isAbove) && !Roles.Shipped.IsKnown(customRole) => directory.Roles.NameOf(
+                        customRole
+                    ),
                     _ => null,
                 }
             )

@@ -278,7 +278,8 @@ internal sealed class MemberLineMatcher(
             Email = listed.Email,
             RemarksJson = RemarksJsonOf(line, [], null, []),
             ValidFrom = HistoryStartOf(record),
-            Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardJsonOf(listed.CardNumber),
+            Card =
+                listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardJsonOf(listed.CardNumber),
         };
     }
 

@@ -101,7 +101,8 @@ internal sealed class MemberPreview(
             .Select(line => matcher.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString())))
             .ToArray();
         var newPeopleCount = staged.Count(line => line is { State: RowState.New, Person: null });
-        var nextPersonId = newPeopleCount == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, newPeopleCount, cancel);
+        var nextPersonId =
+            newPeopleCount == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, newPeopleCount, cancel);
         for (var index = 0; index < staged.Length; index++)
         {
             if (staged[index] is { State: RowState.New, Person: null })
@@ -127,7 +128,10 @@ internal sealed class MemberPreview(
 
     private ReadNote SimilarPeopleNote()
     {
-        var names = string.Join(", ", similarRows.Count > MaxNamed ? [.. similarRows.Take(MaxNamed), "…"] : similarRows);
+        var names = string.Join(
+            ", ",
+            similarRows.Count > MaxNamed ? [.. similarRows.Take(MaxNamed), "…"] : similarRows
+        );
         return new(
             "likely-duplicate",
             new(

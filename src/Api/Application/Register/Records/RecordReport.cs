@@ -57,7 +57,8 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
             yield return Say(new("Đến hết ngày", "Until"));
     }
 
-    public RecordBookView ToView() => new(id, Say(kind.Name), AddressOf(figure: null), [.. kind.Figures.Select(ViewOf)]);
+    public RecordBookView ToView() =>
+        new(id, Say(kind.Name), AddressOf(figure: null), [.. kind.Figures.Select(ViewOf)]);
 
     public RecordFigureView ViewOf(Text name, RecordCount count)
     {

@@ -21,7 +21,9 @@ internal static class SeatAccess
         var removed = plan.Removed.ToLookup(SeatRules.HolderOf);
         var holders = changed.DistinctBy(SeatRules.HolderOf).ToArray();
         var lines = holders
-            .GroupBy(seat => (seat.Organisation, seat.Body, Before: DescribeDays(removed, seat), After: DescribeDays(added, seat)))
+            .GroupBy(seat =>
+                (seat.Organisation, seat.Body, Before: DescribeDays(removed, seat), After: DescribeDays(added, seat))
+            )
             .Select(seats => DescribeChange([.. seats], seats.Key.Before, seats.Key.After, guard.Directory));
         var concerned = holders.Where(seat => !IsHeldByApprover(seat, guard)).DistinctBy(seat => seat.Person).ToArray();
         return new(

@@ -113,7 +113,13 @@ internal sealed class SeatPlan(
         var held = HoldingOf(SeatEntry.FromSeat(wanted)).After;
         BodyMember[] seatsToMerge = [wanted, .. held.Where(wanted.Overlaps)];
         held.RemoveAll(wanted.Overlaps);
-        held.Add(wanted with { From = seatsToMerge.Min(seat => seat.From), To = seatsToMerge.MaxBy(SeatRules.LastDay)!.To });
+        held.Add(
+            wanted with
+            {
+                From = seatsToMerge.Min(seat => seat.From),
+                To = seatsToMerge.MaxBy(SeatRules.LastDay)!.To,
+            }
+        );
     }
 
     private void ShortenStandingSeats(BodyMember formerSeat)

@@ -104,7 +104,9 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
         var alwaysListed = new List<Choice>();
         var people = query is null ? OfficialsOf(organisation, viewer.Today).Union(ticked) : ticked.Distinct();
         foreach (var batch in people.Chunk(SearchBatchSize))
-            alwaysListed.AddRange((await search.SearchPeopleAsync(viewer, fullMembers with { People = batch }, language)).Items);
+            alwaysListed.AddRange(
+                (await search.SearchPeopleAsync(viewer, fullMembers with { People = batch }, language)).Items
+            );
 
         var ordered = query is null ? alwaysListed.Concat(found.Items) : found.Items.Concat(alwaysListed);
         Choice[] all = [.. ordered.DistinctBy(choice => choice.Id)];

@@ -51,7 +51,8 @@ public static class SeatWords
         foreach (var seat in plan.Removed.Where(seat => !added.Contains(seat.HolderOf())))
             yield return (Removed, EntryOf(seat));
 
-        static string FormatDateRange(BodyMember seat) => $"{seat.From.Print()} – {(seat.To is { } last ? last.Print() : "…")}";
+        static string FormatDateRange(BodyMember seat) =>
+            $"{seat.From.Print()} – {(seat.To is { } last ? last.Print() : "…")}";
 
         AuditLogEntry EntryOf(BodyMember seat) =>
             new(

@@ -49,7 +49,11 @@ internal sealed record MailContext(
     /// <summary>Returns the task to link to: that of the deadline, or else one that the recipient has in this case.</summary>
     public int? WorkItemFor(int? deadline)
     {
-        if (deadline is { } id && Case.Deadlines.GetValueOrDefault(id)?.WorkItem is { } deadlineItem && IsAssigned(deadlineItem))
+        if (
+            deadline is { } id
+            && Case.Deadlines.GetValueOrDefault(id)?.WorkItem is { } deadlineItem
+            && IsAssigned(deadlineItem)
+        )
             return deadlineItem;
         return Case.WorkItems.Keys.Cast<int?>().FirstOrDefault(item => IsAssigned(item!.Value));
 

@@ -32,7 +32,11 @@ internal static class MailSubjects
     {
         var starts =
             from separator in Separators
-            let at = subject.IndexOf(separator, subject.Length - MaxEndingLength - separator.Length, StringComparison.Ordinal)
+            let at = subject.IndexOf(
+                separator,
+                subject.Length - MaxEndingLength - separator.Length,
+                StringComparison.Ordinal
+            )
             where at >= 0
             select at + separator.Length;
         return subject[starts.DefaultIfEmpty(subject.Length).Min()..];

@@ -29,7 +29,8 @@ public sealed record Mailbox
     /// SMTPUTF8. If the local part is international, the domain must be in Unicode too.
     /// </summary>
     [JsonIgnore]
-    public string WireAddress => LocalPartOf(Address) + "@" + (NeedsSmtpUtf8 ? Idn.GetUnicode(AsciiDomain) : AsciiDomain);
+    public string WireAddress =>
+        LocalPartOf(Address) + "@" + (NeedsSmtpUtf8 ? Idn.GetUnicode(AsciiDomain) : AsciiDomain);
 
     [JsonIgnore]
     public string AsciiDomain => Idn.GetAscii(DomainOf(Address));
@@ -55,7 +56,9 @@ public sealed record Mailbox
             return false;
         if (
             !local.All(c =>
-                char.IsLetterOrDigit(c) || "!#$%&'*+-/=?^_`{|}~.".Contains(c, StringComparison.Ordinal) || IsCombiningMark(c)
+                char.IsLetterOrDigit(c)
+                || "!#$%&'*+-/=?^_`{|}~.".Contains(c, StringComparison.Ordinal)
+                || IsCombiningMark(c)
             )
         )
             return false;
@@ -76,5 +79,6 @@ public sealed record Mailbox
     private static string DomainOf(string address) => address[(address.LastIndexOf('@') + 1)..];
 
     // in decomposed Unicode, Vietnamese tone marks are separate characters
-    private static bool IsCombiningMark(char c) => CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark;
+    private static bool IsCombiningMark(char c) =>
+        CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark;
 }

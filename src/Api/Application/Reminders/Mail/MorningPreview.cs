@@ -44,7 +44,8 @@ internal static class MorningPreview
         };
         return new MorningContent(mail, items, lateUnits: []).Build()!;
 
-        bool IsAssignedToRecipient(WorkItem item) => MailContext.AssigneesOf(item).Any(assignee => assignee.Person == to.Person);
+        bool IsAssignedToRecipient(WorkItem item) =>
+            MailContext.AssigneesOf(item).Any(assignee => assignee.Person == to.Person);
 
         OwnWork TaskOf(WorkItem item)
         {

@@ -76,7 +76,12 @@ internal sealed partial class SendingRound
     {
         // a server that takes some emails and then asks for a pause works as it should
         var isOnlyThrottled = HasAccepted && refusal?.Verdict == MailVerdict.Temporary;
-        return new(now, offeredBefore + offered, Paused: refusal is not null, Fault: isOnlyThrottled ? null : refusal?.Answer);
+        return new(
+            now,
+            offeredBefore + offered,
+            Paused: refusal is not null,
+            Fault: isOnlyThrottled ? null : refusal?.Answer
+        );
     }
 
     [GeneratedRegex(@"[^\s<>@]+@[^\s<>]+")]

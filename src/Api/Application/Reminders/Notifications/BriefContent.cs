@@ -8,12 +8,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 internal static class BriefContent
 {
     /// <param name="others">the notices of the same morning</param>
-    public static MailContent Compose(
-        Brief brief,
-        IEnumerable<MailSection> others,
-        MailLinks links,
-        Language language
-    )
+    public static MailContent Compose(Brief brief, IEnumerable<MailSection> others, MailLinks links, Language language)
     {
         var topNews = brief.News.Take(SituationView.MaxNews).Select(NewsItem);
         MailSection[] sections =
@@ -34,8 +29,7 @@ internal static class BriefContent
             Lead = brief.News.Count == 0 ? brief.Headline : "",
             Sections = [.. sections.Where(section => !section.Items.IsEmpty)],
             Links = brief.MoreWork is { } more ? [new(more, links.OfWork), asOf] : [asOf],
-            Footer =
-                $"{new Text("Đổi cách nhận thư", "Change your email preferences").In(language)}: {links.OfDigest}",
+            Footer = $"{new Text("Đổi cách nhận thư", "Change your email preferences").In(language)}: {links.OfDigest}",
         };
 
         MailSection SectionOf(BriefPart part) => new(part.Title, [.. part.Lines.Select(ItemOf)]);

@@ -32,7 +32,11 @@ internal static class CampaignContent
                 ("campaign", mail.Campaign)
             ),
             Greeting = words.Format("greeting", ("name", recipientName)),
-            Lead = words.Format(mail.IsAhead ? "leadAhead" : "leadLate", ("unit", mail.Unit), ("campaign", mail.Campaign)),
+            Lead = words.Format(
+                mail.IsAhead ? "leadAhead" : "leadLate",
+                ("unit", mail.Unit),
+                ("campaign", mail.Campaign)
+            ),
             Paragraphs =
             [
                 .. mail.Lines.Select(FormatLine),

@@ -53,7 +53,14 @@ public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenc
             cancel
         );
         if (LeaderOf(viewer) is not { } leader)
-            return new(false, !isOptedOut, today, current.Calendars.Province.IsWorkingDay(today), queuedAt?.InVietnam, []);
+            return new(
+                false,
+                !isOptedOut,
+                today,
+                current.Calendars.Province.IsWorkingDay(today),
+                queuedAt?.InVietnam,
+                []
+            );
         var dueSoonDays = MorningMails.DueSoonDays(current, today);
         var until = MorningMails.LookAheadDate(current, today, dueSoonDays);
         var items = await store.ItemsOfAssigneeAsync(leader.Person, until, current, today, cancel);

@@ -51,7 +51,8 @@ internal sealed class LimitWarnings
     /// </summary>
     public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ReportedDeadline> reported)
     {
-        var reportedOn = reported.Where(line => line.Consequence == Consequence.DueSoon)
+        var reportedOn = reported
+            .Where(line => line.Consequence == Consequence.DueSoon)
             .ToDictionary(line => (line.Case, line.Deadline, line.Due), line => (DateOnly?)line.On);
         // A province's leaders are responsible for the heads of all its committees, which would mean an email every
         // day.
@@ -71,22 +72,31 @@ internal sealed class LimitWarnings
 
         var unitPath = Tree.PathAt(reader.BriefUnit!.Value, today);
         var lowerUnitWarnings = atRisk
-            .Where(limit => limit.Item.UnitPath.StartsWith(unitPath, StringComparison.Ordinal) && IsReaderUninvolved(limit))
+            .Where(limit =>
+                limit.Item.UnitPath.StartsWith(unitPath, StringComparison.Ordinal) && IsReaderUninvolved(limit)
+            )
             .Except(staffLimits)
             .Select(limit => new LimitWarning(limit.Line, IsNews: false, CausesMail: false));
-        return [.. staffLimits.Select(WarningOf).Take(MaxStaffWarnings), .. lowerUnitWarnings.Take(MaxLowerUnitWarnings)];
+        return
+        [
+            .. staffLimits.Select(WarningOf).Take(MaxStaffWarnings),
+            .. lowerUnitWarnings.Take(MaxLowerUnitWarnings),
+        ];
 
         bool IsReaderUninvolved(Running limit) => !IsInvolved(reader.Person, limit.Item);
 
         LimitWarning WarningOf(Running limit)
         {
-            var lastReportedOn = reportedOn.GetValueOrDefault((limit.Item.Case.Id, limit.Item.Deadline, limit.Item.Due));
+            var lastReportedOn = reportedOn.GetValueOrDefault(
+                (limit.Item.Case.Id, limit.Item.Deadline, limit.Item.Due)
+            );
             var isNear = DaysLeft(limit, today) <= fewDays;
             var isNews = lastReportedOn is null || (isNear && DaysLeft(limit, lastReportedOn.Value) > fewDays);
             var cannotWait = leadsProvince
                 ? isNear && lastReportedOn is null && PlacesOf(limit.Item).Contains(Tree.Root)
                 : isNear || reader.BriefUnit is null;
-            var isFirstToWarn = ResponsibleUnits(limit.Item).Any(unit => FirstToWarn(unit, limit.Item) == reader.Person);
+            var isFirstToWarn = ResponsibleUnits(limit.Item)
+                .Any(unit => FirstToWarn(unit, limit.Item) == reader.Person);
             return new(limit.Line, isNews, isNews && cannotWait && isFirstToWarn);
         }
     }

@@ -134,7 +134,13 @@ public sealed class MorningMails(
                 return null;
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(IsWorkingDay);
             // leaders who switched off news of other people's tasks still get news of their own
-            var effectiveLeader = optedOut.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
+            var effectiveLeader = optedOut.Contains(person)
+                ? leader with
+                {
+                    Leads = [],
+                    Administrator = false,
+                }
+                : leader;
             var rhythm = RhythmOf(person);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailRhythm.Urgent;
             var briefUnit = getsBrief ? CommitteeOf(effectiveLeader, current, today) : null;

@@ -50,7 +50,8 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     private bool MustBeWarned => Warnings.Any(warning => warning.CausesMail);
 
     /// <summary>An email has reported their own overdue work, and it is still not done.</summary>
-    private bool IsBehind => Lines.Any(line => !line.Item.Secret && IsAssignedToRecipient(line) && IsLate(line) && !IsNewlyLate(line));
+    private bool IsBehind =>
+        Lines.Any(line => !line.Item.Secret && IsAssignedToRecipient(line) && IsLate(line) && !IsNewlyLate(line));
 
     /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
     public bool WantsMail(IEnumerable<OwnWork> ownTasks, bool restricted)
@@ -77,7 +78,10 @@ internal sealed record MorningRecipient(Leader Leader, MailRhythm Rhythm, DateOn
     public IEnumerable<MorningCause> Causes(IEnumerable<OwnWork> ownTasks)
     {
         OwnWork[] tasks = [.. ownTasks.Where(work => !work.Restricted)];
-        DigestLine[] late = [.. Lines.Where(line => !line.Item.Secret && IsLate(line)).OrderByDescending(IsAssignedToRecipient)];
+        DigestLine[] late =
+        [
+            .. Lines.Where(line => !line.Item.Secret && IsLate(line)).OrderByDescending(IsAssignedToRecipient),
+        ];
         CaseNews[] ordinary = [.. News.Where(news => !news.IsRestricted).OrderByDescending(news => news.IsImportant)];
         foreach (var news in ordinary.Where(news => news.IsUrgent))
             yield return news.Cause;

@@ -100,7 +100,9 @@ public sealed class MorningWriter(
             if (!gateway.Value.IsConfigured || tasks.Count == 0)
                 return;
             var due = restricted ? null : tasks.Min(task => task.Due);
-            changes.Messages.AddRange(ShortMessages.BuildQueueCalls(mailKey, reader.Person, mail.Class, tasks.Count, due));
+            changes.Messages.AddRange(
+                ShortMessages.BuildQueueCalls(mailKey, reader.Person, mail.Class, tasks.Count, due)
+            );
         }
     }
 
@@ -176,7 +178,8 @@ public sealed class MorningWriter(
         var posts = news.Context.ReferenceData.Directory.PostsOf(person, now.Day);
         AccessGrant[] accessList = [.. news.Case.Circle?.Values ?? []];
         var isInvolved = accessList.Any(row => row.Person == person && row.As == AccessGrant.Involved);
-        return !isInvolved && accessList.Any(row => row.GrantsAccessAt(now) && (row.Person == person || IsOwnPost(row)));
+        return !isInvolved
+            && accessList.Any(row => row.GrantsAccessAt(now) && (row.Person == person || IsOwnPost(row)));
 
         bool IsOwnPost(AccessGrant row) =>
             row.Person is null && posts.Any(post => post.Role == row.Role && post.Organisation == row.Organisation);

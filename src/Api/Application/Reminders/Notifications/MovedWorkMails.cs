@@ -27,7 +27,10 @@ public sealed class MovedWorkMails(
     private static readonly TimeSpan SettleDelay = TimeSpan.FromSeconds(30);
 
     public async Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default) =>
-        (await moves.LastMovesAsync(cancel)).Select(last => (Instant?)(last.At + SettleDelay)).Where(at => at > after).Min();
+        (await moves.LastMovesAsync(cancel))
+            .Select(last => (Instant?)(last.At + SettleDelay))
+            .Where(at => at > after)
+            .Min();
 
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {

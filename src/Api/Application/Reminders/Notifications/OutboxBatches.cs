@@ -74,7 +74,13 @@ public sealed class OutboxBatches(
         foreach (var mail in await quarantine.RunAsync(batches, all, CancellationToken.None))
         {
             var next = Instant.From(time.GetUtcNow()) + OutboxRetry.PauseWhileSetAside;
-            await outbox.RetryAsync(mail.Id, links.MessageIdOf(mail), OutboxRetry.SetAsideAnswer, next, countsAsTry: false);
+            await outbox.RetryAsync(
+                mail.Id,
+                links.MessageIdOf(mail),
+                OutboxRetry.SetAsideAnswer,
+                next,
+                countsAsTry: false
+            );
         }
         return written;
 

@@ -71,7 +71,8 @@ public sealed class OutboxMessages(
             mail.Kind == MailKinds.Password
                 ? await writer.WritePasswordAsync(mail)
                 : writer.Write(mail, source, summaries, DefaultLanguage, openTasks);
-        var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.MovedWork or MailKinds.Password || mail.HasWaitedForAddress;
+        var mayBeOutdated =
+            mail.Kind is MailKinds.Morning or MailKinds.MovedWork or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
             return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");
         var recipient = new Mailbox(mail.Address!, mail.Name);

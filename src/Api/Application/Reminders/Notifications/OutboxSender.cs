@@ -154,7 +154,10 @@ public sealed class OutboxSender(
             foreach (var outcome in await Task.WhenAll(outcomes))
                 run += outcome;
             // An email that was cut off while being sent may have arrived, so it keeps its lease. The others were not started.
-            var unsent = ready.Skip(wasInterrupted ? outcomes.Count + 1 : outcomes.Count).Select(mail => mail.Mail).ToArray();
+            var unsent = ready
+                .Skip(wasInterrupted ? outcomes.Count + 1 : outcomes.Count)
+                .Select(mail => mail.Mail)
+                .ToArray();
             if (unsent.Length > 0)
                 await PersistAsync(() =>
                     outbox.ReleaseAsync(unsent, lease, round.Refusal is null ? null : WaitsForServerAnswer)
@@ -209,7 +212,13 @@ public sealed class OutboxSender(
                 return new(0, 0, 0, Failed: 1);
             }
             await PersistAsync(() =>
-                outbox.RetryAsync(mail.Id, messageId, InDoubtAnswer, Now + OutboxRetry.PauseWhenInDoubt, countsAsTry: true)
+                outbox.RetryAsync(
+                    mail.Id,
+                    messageId,
+                    InDoubtAnswer,
+                    Now + OutboxRetry.PauseWhenInDoubt,
+                    countsAsTry: true
+                )
             );
             return new(0, 0, Waiting: 1, 0);
         }

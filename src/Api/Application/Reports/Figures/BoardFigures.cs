@@ -96,7 +96,9 @@ public sealed class BoardFigures(
         var on = period.Until(clock.Today).Last;
         var register = await MembersAsync(cancel) with
         {
-            LeastOfficials = current.Rules.TryAt(MinFullMembersRule, on, out var least, current.Province) ? least.Count : 0,
+            LeastOfficials = current.Rules.TryAt(MinFullMembersRule, on, out var least, current.Province)
+                ? least.Count
+                : 0,
         };
         return await WithReportedFactsAsync(register, unit, on, cancel);
     }

@@ -75,7 +75,10 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
                     [
                         .. Grades.Select(
                             (grade, index) =>
-                                new DisciplineFigure(context.Say(Sanctions.NameOf(grade)), FormatFigure(figures.Rows[index][0]))
+                                new DisciplineFigure(
+                                    context.Say(Sanctions.NameOf(grade)),
+                                    FormatFigure(figures.Rows[index][0])
+                                )
                         ),
                     ],
                     FormatFigure(figures.Total),
@@ -85,7 +88,8 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
         }
         return halfYears;
 
-        string FormatFigure(PublishedFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Describe(minGroupSize));
+        string FormatFigure(PublishedFigure figure) =>
+            figure.Number == 0 ? "" : context.Say(figure.Describe(minGroupSize));
     }
 
     /// <summary>Hides a single count if it is small enough to identify a person.</summary>

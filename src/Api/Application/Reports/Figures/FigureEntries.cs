@@ -100,8 +100,16 @@ public sealed class FigureEntries(
                 }
                 var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
                 await transaction.CommitAsync([
-                    .. entries.Select(entry => FigureEntryStore.BuildAddCall(found.Id, entry, clock.Now, viewer.Person)),
-                    .. await AuditLog.BuildAddCallsAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
+                    .. entries.Select(entry =>
+                        FigureEntryStore.BuildAddCall(found.Id, entry, clock.Now, viewer.Person)
+                    ),
+                    .. await AuditLog.BuildAddCallsAsync(
+                        transaction,
+                        clock.Now,
+                        viewer.Person,
+                        viewer.Name,
+                        [.. logged]
+                    ),
                 ]);
                 return null;
             },

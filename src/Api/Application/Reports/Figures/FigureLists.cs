@@ -205,7 +205,10 @@ public sealed class FigureLists(
             Head = view.Head with { Said = context.Say("Khuyết", "Vacant") },
             Count = vacant.Count,
             Next = next,
-            Items = [.. page.Select(id => ToRowView(id, context) with { Said = $"{vacant[id].Vacant}/{vacant[id].Seats}" })],
+            Items =
+            [
+                .. page.Select(id => ToRowView(id, context) with { Said = $"{vacant[id].Vacant}/{vacant[id].Seats}" }),
+            ],
         };
     }
 

@@ -40,7 +40,9 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             .. unitFigures
                 .Lines(Figure.All)
                 .Where(line => IsNotInUse(line) || IsShown(line, unit, context))
-                .Select(line => IsNotInUse(line) ? NotInUseView(line, context) : ToLineView(line, unit, period, context)),
+                .Select(line =>
+                    IsNotInUse(line) ? NotInUseView(line, context) : ToLineView(line, unit, period, context)
+                ),
         ];
         if (GrowthOf(unitFigures, context) is { } growth)
             lines = [lines[0], growth, .. lines[1..]];
@@ -110,7 +112,8 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             : throw RefusedQueryException.WrongValue("period", FormPeriods.Examples);
     }
 
-    private static bool IsCellKindLine(FigureLineView line) => line.Id.StartsWith(Figure.KindPrefix, StringComparison.Ordinal);
+    private static bool IsCellKindLine(FigureLineView line) =>
+        line.Id.StartsWith(Figure.KindPrefix, StringComparison.Ordinal);
 
     /// <summary>How much the number of members has grown since the base year; null if nobody has entered a base year.</summary>
     private static FigureLineView? GrowthOf(UnitFigures unitFigures, ViewContext context)
@@ -189,7 +192,12 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             NotInUse = true,
         };
 
-    private static FigureLineView ToLineView(FigureLine line, OrganisationId unit, FigurePeriod period, ViewContext context)
+    private static FigureLineView ToLineView(
+        FigureLine line,
+        OrganisationId unit,
+        FigurePeriod period,
+        ViewContext context
+    )
     {
         var figure = line.Figure;
         var partial = line.PartialNote is { } note ? $" ({context.Say(note)})" : "";
@@ -298,7 +306,10 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         var sum = 0;
         var sumBefore = 0;
         var monthCount = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
-        if (monthCount is < 2 or > 12 || !unitFigures.Known.Resolve(Figure.Admitted, unitFigures.Entries).Number.IsKnown)
+        if (
+            monthCount is < 2 or > 12
+            || !unitFigures.Known.Resolve(Figure.Admitted, unitFigures.Entries).Number.IsKnown
+        )
             return [];
         for (var month = 0; month < monthCount; month++)
         {

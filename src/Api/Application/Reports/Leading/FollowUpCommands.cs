@@ -155,7 +155,12 @@ public sealed class FollowUpCommands(
         return CallsToStore(followUp, assigned.Assignee.Name, assigned.Items, context.Now);
     }
 
-    private IEnumerable<Call> CallsToStore(FollowUp followUp, string name, IReadOnlyList<OverdueItem> items, Instant now)
+    private IEnumerable<Call> CallsToStore(
+        FollowUp followUp,
+        string name,
+        IReadOnlyList<OverdueItem> items,
+        Instant now
+    )
     {
         var key = $"urging/{followUp.Person}/{followUp.Day:yyyyMMdd}";
         var count = items.Count + followUp.Figures.Count;

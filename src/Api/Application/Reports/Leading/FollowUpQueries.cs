@@ -77,7 +77,11 @@ public sealed class FollowUpQueries(
             var othersHoldSome = items.Any(item => item.Assignees.Any(assignee => context.MayActOn(item, assignee)));
             if (items.Length > 0)
                 received.Add(
-                    new(followUp, [.. items.Select(item => OverdueQueries.ToRowView(item, work, context))], othersHoldSome)
+                    new(
+                        followUp,
+                        [.. items.Select(item => OverdueQueries.ToRowView(item, work, context))],
+                        othersHoldSome
+                    )
                 );
         }
         return received;

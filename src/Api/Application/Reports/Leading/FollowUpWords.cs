@@ -50,7 +50,11 @@ public static class FollowUpWords
         };
 
     /// <param name="followUps">the latest first</param>
-    internal static IEnumerable<string> DescribeLatest(IEnumerable<FollowUp> followUps, OverdueItem item, ViewContext context)
+    internal static IEnumerable<string> DescribeLatest(
+        IEnumerable<FollowUp> followUps,
+        OverdueItem item,
+        ViewContext context
+    )
     {
         foreach (var ofPerson in followUps.GroupBy(followUp => followUp.Person))
         {

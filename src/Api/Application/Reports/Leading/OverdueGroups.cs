@@ -69,7 +69,9 @@ public sealed class OverdueGroups(OverdueQueries overdue, FollowUpStore followUp
                 Oldest: OverdueQueries.ToRowView(step.Items.MinBy(OverdueTasks.SortKeyOf)!, work, context),
                 Holders: OverdueWords.DescribeAssignees(step, context),
                 Address: step.Filter.UngroupedAddress,
-                UrgeAddress: context.FilterActionable(step.Items, step.Filter).Any() ? step.Filter.FollowUpAddress : null
+                UrgeAddress: context.FilterActionable(step.Items, step.Filter).Any()
+                    ? step.Filter.FollowUpAddress
+                    : null
             )
             {
                 FollowUp = FollowUpOf(step, history, context),

@@ -24,7 +24,9 @@ public sealed class OverdueQueries(
 
     /// <summary>A filter for the requested unit, by default the viewer's highest. Null if they may not see it.</summary>
     public OverdueFilter? FilterFor(Viewer viewer, int? unit) =>
-        FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } visibleUnit ? new(visibleUnit) : null;
+        FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } visibleUnit
+            ? new(visibleUnit)
+            : null;
 
     /// <summary>The filter in the address of a page. Null if the viewer may not see its unit.</summary>
     public OverdueFilter? FilterFromAddress(Viewer viewer, ListFilter address) =>

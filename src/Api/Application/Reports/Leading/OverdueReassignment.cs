@@ -15,7 +15,12 @@ public sealed record LateHandOverView(
 
 /// <summary>Lets a leader reassign one person's overdue tasks.</summary>
 [Singleton]
-public sealed class OverdueReassignment(OverdueQueries overdue, HandOver handOver, CaseRunner runner, ViewContexts views)
+public sealed class OverdueReassignment(
+    OverdueQueries overdue,
+    HandOver handOver,
+    CaseRunner runner,
+    ViewContexts views
+)
 {
     private static readonly Refusal NothingToHandOver = new(
         "nothing-to-hand-over",
@@ -33,7 +38,11 @@ public sealed class OverdueReassignment(OverdueQueries overdue, HandOver handOve
         var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(assigned, context)], language);
         return new(
             assigned.Assignee.Name,
-            [.. assigned.Items.Take(FollowUpQueries.MaxTasks).Select(item => OverdueQueries.ToRowView(item, work, context))],
+            [
+                .. assigned
+                    .Items.Take(FollowUpQueries.MaxTasks)
+                    .Select(item => OverdueQueries.ToRowView(item, work, context)),
+            ],
             [.. receivers.OrderBy(receiver => (receiver.AwayUntil is not null, receiver.Items, receiver.Id))],
             IsCut: assigned.Items.Count > FollowUpQueries.MaxTasks
         );

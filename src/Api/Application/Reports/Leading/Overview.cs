@@ -17,14 +17,15 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     /// A merged or dissolved unit stays in this lookup for a year, because its results still count in its parent's
     /// figures.
     /// </summary>
-    private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> ChildrenByParent = new(
-        (tree, day, _) =>
-            tree
-                .All.Where(unit => Enumerable.Range(0, 13).Any(months => unit.Exists(day.AddMonths(-months))))
-                .Select(unit => unit.Id)
-                .Order(TreePosition.OrderIn(tree, day))
-                .ToLookup(id => tree.ParentAt(id, day))
-    );
+    private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> ChildrenByParent =
+        new(
+            (tree, day, _) =>
+                tree
+                    .All.Where(unit => Enumerable.Range(0, 13).Any(months => unit.Exists(day.AddMonths(-months))))
+                    .Select(unit => unit.Id)
+                    .Order(TreePosition.OrderIn(tree, day))
+                    .ToLookup(id => tree.ParentAt(id, day))
+        );
 
     public bool Exists => Tree.Get(Unit).Exists(Context.Today);
 
@@ -106,7 +107,12 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
 
     /// <summary>A page of a campaign, narrowed to this unit.</summary>
     public string AddressOf(CampaignListView campaign, string page, string? show) =>
-        Addresses.WithQuery($"/campaigns/{campaign.Id}{page}", ("step", campaign.Step), ("unit", $"{Unit}"), ("show", show));
+        Addresses.WithQuery(
+            $"/campaigns/{campaign.Id}{page}",
+            ("step", campaign.Step),
+            ("unit", $"{Unit}"),
+            ("show", show)
+        );
 
     /// <summary>The steps at which tasks are overdue. The step with most tasks comes first.</summary>
     public IEnumerable<OverdueStepView> OverdueSteps() =>

@@ -14,8 +14,10 @@ internal sealed class Thresholds
     public required int PlanPoorPercent { get; init; }
     public required int PlanWatchPercent { get; init; }
     public required int SmallGapPercent { get; init; }
+
     /// <summary>The largest shortfall that can still count as small.</summary>
     public required int SmallGapMost { get; init; }
+
     /// <summary>The minimum number of missed meetings, or of overdue tasks in a committee, for "at risk".</summary>
     public required int WatchLeast { get; init; }
     public required int PlanGraceDays { get; init; }

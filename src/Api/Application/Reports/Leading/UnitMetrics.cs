@@ -85,7 +85,8 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     }
 
     /// <summary>The admissions of each of the last twelve whole months, the earliest first. Null before the register begins.</summary>
-    public IReadOnlyList<double?> AdmittedByMonth(OrganisationId unit) => monthlyAdmissions.GetOrAdd(unit, CountByMonth);
+    public IReadOnlyList<double?> AdmittedByMonth(OrganisationId unit) =>
+        monthlyAdmissions.GetOrAdd(unit, CountByMonth);
 
     public IEnumerable<OrganisationId> WithoutSecretary(OrganisationId unit) =>
         from id in Tree.WithinAt(unit, today)

@@ -39,7 +39,12 @@ public sealed class UnitQueries(
             parent is { } parentUnit && viewer.Sees(tree.PathPrefixAt(parentUnit, context.Today))
                 ? await OverviewAsync(parentUnit, context)
                 : null;
-        var overview = parentOverview is null ? await OverviewAsync(unit, context) : parentOverview with { Unit = unit };
+        var overview = parentOverview is null
+            ? await OverviewAsync(unit, context)
+            : parentOverview with
+            {
+                Unit = unit,
+            };
         return new(
             context.Organisation(unit),
             parentOverview is null ? null : context.Organisation(parentOverview.Unit),

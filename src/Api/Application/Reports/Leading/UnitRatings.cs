@@ -37,7 +37,9 @@ internal sealed record UnitRatings(
         {
             Direction = 0,
             Period = $"{Year}",
-            Note = RatingFigures.IsPartial(rated, CountRated(Before[path]), ComparablePercent) ? FigureNumber.Partial : null,
+            Note = RatingFigures.IsPartial(rated, CountRated(Before[path]), ComparablePercent)
+                ? FigureNumber.Partial
+                : null,
         };
     }
 

@@ -34,7 +34,11 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
         )
             return null;
         Question[] listed = [.. request.Questions.Where(AnswerLists.IsListed)];
-        var selectedQuestion = QueryValues.OneOf("question", filter["question"], listed.Select(question => question.Id));
+        var selectedQuestion = QueryValues.OneOf(
+            "question",
+            filter["question"],
+            listed.Select(question => question.Id)
+        );
         var table = Array.Find(listed, question => question.Id == selectedQuestion) is { } asked
             ? BuildQuestionList(asked, request, context)
             : BuildUnitTable(request, await figures.CountAsync(request, request.Parts, context, cancel), context);

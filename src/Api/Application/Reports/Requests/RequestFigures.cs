@@ -50,7 +50,14 @@ public sealed class RequestFigures(KnownFigureQueries knownFigures)
                 continue;
             var asked = AskedFigure.Parse(key);
             var period = asked.PeriodFor(request.SentOn, request.Due, context.Today);
-            var found = await knownFigures.ReadUncheckedAsync(request.Asker, period, [asked.Id], units, context, cancel);
+            var found = await knownFigures.ReadUncheckedAsync(
+                request.Asker,
+                period,
+                [asked.Id],
+                units,
+                context,
+                cancel
+            );
             answers[question.Id] = found.Figures is [var figure]
                 ? AnswerOf(figure, found.Units)
                 : new(

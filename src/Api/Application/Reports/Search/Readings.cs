@@ -15,8 +15,14 @@ internal static class Readings
     {
         var words = typed.Split(' ');
         var lengths = Enumerable.Range(1, words.Length - 1).ToArray();
-        var atEnd = WhilePlaceMatches(lengths.Select(length => (words[..^length], words[^length..])), StartsAtNameBoundary);
-        var atBeginning = WhilePlaceMatches(lengths.Select(length => (words[length..], words[..length])), EndsAtNameBoundary);
+        var atEnd = WhilePlaceMatches(
+            lengths.Select(length => (words[..^length], words[^length..])),
+            StartsAtNameBoundary
+        );
+        var atBeginning = WhilePlaceMatches(
+            lengths.Select(length => (words[length..], words[..length])),
+            EndsAtNameBoundary
+        );
         return atEnd.Concat(atBeginning).OrderBy(reading => reading.What.Count(' ')).Take(MaxReadings);
 
         IEnumerable<Reading> WhilePlaceMatches(

@@ -46,7 +46,10 @@ public sealed class SearchQueries(
         var membersTask = hasNumber || search.Text.Paper is not null ? null : FindMembersAsync(plainReading, context);
 
         OrganisationId[] candidateUnits = search.FilteredUnits ?? [.. OrganisationSearch.InReach(context)];
-        OrganisationId[] namedUnits = plainReading.What.Length == 0 ? [] : [.. OrganisationSearch.Find(candidateUnits, plainReading.What, context)];
+        OrganisationId[] namedUnits =
+            plainReading.What.Length == 0
+                ? []
+                : [.. OrganisationSearch.Find(candidateUnits, plainReading.What, context)];
         var onlyPlace = namedUnits.Length > 0 ? new Reading("", plainReading.What, namedUnits) : null;
         if (search.Text.Paper is { } paper)
             return await FindPapersAsync(paper, onlyPlace ?? plainReading, search);
@@ -71,7 +74,11 @@ public sealed class SearchQueries(
             return withoutColon;
         if (namesPlace && found.What.Length > 0)
             return await WithTextsAsync(found, [.. withPlace.Value, plainReading], search);
-        return await WithTextsAsync(found, found.Groups.Count > 0 ? [plainReading] : [plainReading, .. withPlace.Value], search);
+        return await WithTextsAsync(
+            found,
+            found.Groups.Count > 0 ? [plainReading] : [plainReading, .. withPlace.Value],
+            search
+        );
     }
 
     /// <summary>Reads the words as a procedure's name and a subject. Null if no case has such a title.</summary>

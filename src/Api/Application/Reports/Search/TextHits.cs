@@ -47,7 +47,13 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         CaseId[] candidates = [.. (await texts.FindAsync(query, MaxCandidates)).Except(listed)];
         if (candidates.Length == 0)
             return [];
-        var visibility = await cases.VisibilityAsync(context.Viewer.ForReads() with { HidesRestricted = true }, candidates);
+        var visibility = await cases.VisibilityAsync(
+            context.Viewer.ForReads() with
+            {
+                HidesRestricted = true,
+            },
+            candidates
+        );
         var words = SearchWords.Split(query.Words);
         var hits = new List<Hit>();
         var batches = candidates.Intersect(visibility.Visible).Chunk(HitGroup.MaxHits + 1);
@@ -76,7 +82,8 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var viewerUnits = context.Viewer.Posts.Select(post => post.Organisation);
         return
         [
-            .. viewerUnits.SelectMany(unit => CampaignQueries.EverWithin.Get(context.Organisations, context.Today, unit))
+            .. viewerUnits
+                .SelectMany(unit => CampaignQueries.EverWithin.Get(context.Organisations, context.Today, unit))
                 .Distinct(),
         ];
     }

@@ -79,7 +79,8 @@ public sealed class UpwardFigures(KnownFigureQueries knownFigures, BoardFigures 
         var others = lines.Where(line =>
             ids.Contains(line.Figure.Id)
                 ? line is { Figure.HasTarget: true, Now.Of: not null } && !period.IsShort
-                : ShortPeriodFigures.Contains(line.Figure.Id) || !period.IsShort && !isCell && registerStart <= period.Days.Last
+                : ShortPeriodFigures.Contains(line.Figure.Id)
+                    || !period.IsShort && !isCell && registerStart <= period.Days.Last
         );
         return new()
         {
@@ -96,7 +97,15 @@ public sealed class UpwardFigures(KnownFigureQueries knownFigures, BoardFigures 
 
         async Task<IEnumerable<KnownFigureView>> ValuesAsync(UpwardPeriod forPeriod)
         {
-            var found = await knownFigures.FindAsync(context.Viewer, unit, forPeriod.Days, ids, context.Language, units: [], cancel);
+            var found = await knownFigures.FindAsync(
+                context.Viewer,
+                unit,
+                forPeriod.Days,
+                ids,
+                context.Language,
+                units: [],
+                cancel
+            );
             return from figure in found?.Figures ?? []
                 select figure.Id == KnownFigure.Cells && !(registerStart <= forPeriod.Days.Last)
                     ? figure with
@@ -159,7 +168,9 @@ public sealed class UpwardFigures(KnownFigureQueries knownFigures, BoardFigures 
             return !context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
         if (context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionVisibility.Nothing)
             return true;
-        var minGroupSize = context.Rules.GetValue(GuardedOverrides.SmallGroupRule, context.Today, context.Province).Count;
+        var minGroupSize = context
+            .Rules.GetValue(GuardedOverrides.SmallGroupRule, context.Today, context.Province)
+            .Count;
         return unit == context.Organisations.Root
             && new[] { line.Now.N, line.Before.N }.All(number => number is null or 0 || number >= minGroupSize);
     }

@@ -57,7 +57,8 @@ public sealed class UpwardReports(
         if (FigureQueries.UnitOf(viewer, unit, context) is not { } reportingUnit || period?.Days.First > today)
             return null;
         var month = UpwardPeriod.MonthOf(today);
-        period ??= await figures.RegisterStartAsync(reportingUnit, today, cancel) < month.Days.First ? month.Before() : month;
+        period ??=
+            await figures.RegisterStartAsync(reportingUnit, today, cancel) < month.Days.First ? month.Before() : month;
 
         var heading = FormFiles.HeadingOf(reportingUnit, context.Organisations, context.Now);
         var fields = await figures.BuildAsync(reportingUnit, period, context, cancel);

@@ -155,7 +155,11 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         var isByType = Outlook.IsByType(opening);
         var places = new List<OrganisationId>();
         foreach (var similarPlaces in candidates.GroupBy(place => isByType ? scope.TypeOf(place) : $"{place}"))
-            if (await scope.AskAsync(() => scope.OutlookOf(definition, similarPlaces.First()).IsInScope(opening, period)))
+            if (
+                await scope.AskAsync(() =>
+                    scope.OutlookOf(definition, similarPlaces.First()).IsInScope(opening, period)
+                )
+            )
                 places.AddRange(similarPlaces);
         return [.. places];
     }

@@ -100,7 +100,11 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         OrganisationId[] committees = [.. byIsCell[false].Order()];
         if (scope.WithoutDay.Count > 0)
         {
-            var gap = Gap(new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"), [.. scope.WithoutDay], cellsAddress);
+            var gap = Gap(
+                new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"),
+                [.. scope.WithoutDay],
+                cellsAddress
+            );
             if (
                 gap.Address is null
                 && scope.RecordsDay is { } procedure

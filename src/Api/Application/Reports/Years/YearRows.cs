@@ -78,7 +78,11 @@ internal sealed class YearRows(YearScope scope)
         return new(title)
         {
             Day = entries.All(entry => entry.HasDay && entry.Due == entries[0].Due) ? entries[0].Due : null,
-            Notes = [counts.Length > 0 ? $"{DescribeCount(entries)}: {counts}" : DescribeCount(entries), .. NamesOf(listed)],
+            Notes =
+            [
+                counts.Length > 0 ? $"{DescribeCount(entries)}: {counts}" : DescribeCount(entries),
+                .. NamesOf(listed),
+            ],
             State = byState.Keys.ToArray() is [YearState.Done or YearState.NotInUse] ? entries[0].State : null,
             IsLate = entries.Any(IsLate),
             Address = Addresses.WithQuery("/year", ("unit", $"{unit}"), ("year", $"{scope.Year}"), ("line", line.Key)),

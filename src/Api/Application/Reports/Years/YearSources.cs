@@ -73,7 +73,9 @@ public sealed class YearSources(
         var terms = await records.RecordsAsync(RecordKinds.Congress, scope.Within, cancel);
         lines.AddRange(congresses.SelectMany(definition => DatedLines.ListForTerms(definition, terms, scope)));
         var shown = recurring.Select(procedure => procedure.Definition).Concat(daily).Concat(congresses);
-        foreach (var procedureCases in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), group => group.Key))
+        foreach (
+            var procedureCases in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), group => group.Key)
+        )
         {
             // The workflow of an answer is nested in another workflow, so find it through one of its cases.
             if (referenceData.Current.Definitions.Find(procedureCases.Last().Version) is not { } definition)
@@ -101,7 +103,14 @@ public sealed class YearSources(
         string[] datedIds = [.. dated.Select(definition => definition.Id)];
         // a case can open long before its period
         var since = scope.From.AddYears(-1);
-        var found = await yearCases.ListAsync(reader, path, !scope.IsWide, [.. recurringIds, .. datedIds], since, cancel);
+        var found = await yearCases.ListAsync(
+            reader,
+            path,
+            !scope.IsWide,
+            [.. recurringIds, .. datedIds],
+            since,
+            cancel
+        );
         if (scope.IsWide)
         {
             var periods = recurring.SelectMany(procedure => procedure.Periods).Select(period => period.Id).Distinct();
@@ -168,7 +177,8 @@ public sealed class YearSources(
         foreach (var (kind, value) in procedure.Planning)
         {
             scope.RecordsDay ??= referenceData.Current.Definitions.Published.FirstOrDefault(definition =>
-                Outlook.WritesRecordValue(definition, kind, value) && definition.Start.For.Contains(scope.TypeOf(scope.Unit))
+                Outlook.WritesRecordValue(definition, kind, value)
+                && definition.Start.For.Contains(scope.TypeOf(scope.Unit))
             );
             var found = await records.RecordsAsync(kind, scope.Within, cancel);
             foreach (var place in scope.Within)
@@ -212,7 +222,9 @@ public sealed class YearSources(
             FigurePeriod.HalfYear(scope.Year, 1),
             FigurePeriod.Year(scope.Year),
         ];
-        foreach (var period in periods.Where(period => ReportingUnits.IsReportingUnit(scope.Unit, scope.Tree, period.Last)))
+        foreach (
+            var period in periods.Where(period => ReportingUnits.IsReportingUnit(scope.Unit, scope.Tree, period.Last))
+        )
         {
             if (period.Last < scope.From.AddDays(-1) || period.Last > scope.To)
                 continue;

@@ -60,7 +60,13 @@ public sealed class EarlierRegulations(
             calls =
             [
                 .. calls,
-                await RegulationStore.BuildPutInForceCallAsync(transaction, regulation.Id, uploaded, by: default, clock.Now),
+                await RegulationStore.BuildPutInForceCallAsync(
+                    transaction,
+                    regulation.Id,
+                    uploaded,
+                    by: default,
+                    clock.Now
+                ),
             ];
         }
         await transaction.CommitAsync(calls);
@@ -102,7 +108,10 @@ public sealed class EarlierRegulations(
         if (!content.IsRefused)
             return (RegulationStore.BuildFinishCalls(id, content.Value), true);
         if (content.Refusal == RegulationFiles.Secret)
-            return ([.. RegulationStore.BuildRefuseCalls(id, StoredRegulation.Secret), .. FileStore.BuildDeleteCalls(id)], false);
+            return (
+                [.. RegulationStore.BuildRefuseCalls(id, StoredRegulation.Secret), .. FileStore.BuildDeleteCalls(id)],
+                false
+            );
         return (RegulationStore.BuildRefuseCalls(id, StoredRegulation.Unreadable), false);
     }
 }

@@ -104,7 +104,10 @@ public sealed class RegulationChecks(
             var from = held.From > firstDay ? held.From.Value : firstDay;
             // a province's own value has the key "id@province"
             var province = item.Key.Split('@').ElementAtOrDefault(1);
-            if (!held.Covers(from) || !data.Rules.TryAt(item.Kind.DeadlineRuleOf(item.Key)!, from, out var rule, province))
+            if (
+                !held.Covers(from)
+                || !data.Rules.TryAt(item.Kind.DeadlineRuleOf(item.Key)!, from, out var rule, province)
+            )
                 continue;
             var quantity = RuleQuantities.Read(rule);
             if (data.IsEditionOf(regulation, held.Basis) || (held.Basis is null && quantity is not null))
@@ -148,7 +151,9 @@ public sealed class RegulationChecks(
         return value.Thing.On(dayBefore) is { Entry: not null, Basis: { } basis } held
             && UploadedEdition
                 .List(data.Overrides)
-                .Any(history => history.Key == regulation.Id && history.HasOrHadNumberAndDateOf(Generation.FromBasis(basis)))
+                .Any(history =>
+                    history.Key == regulation.Id && history.HasOrHadNumberAndDateOf(Generation.FromBasis(basis))
+                )
             && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 

@@ -213,7 +213,10 @@ public sealed class RegulationDecisions(
                     ValueKept,
                     entry
                 );
-                await transaction.CommitAsync([RegulationStore.BuildKeepValueCall(regulation.Id, value.Item), auditCall]);
+                await transaction.CommitAsync([
+                    RegulationStore.BuildKeepValueCall(regulation.Id, value.Item),
+                    auditCall,
+                ]);
                 return null;
             },
             alone: true,

@@ -147,7 +147,13 @@ public sealed class RegulationUploads(
                 var auditCall = await BuildAuditCallAsync(transaction, viewer, Removed, regulation);
                 await transaction.CommitAsync([
                     auditCall,
-                    await RegulationStore.BuildPutInForceCallAsync(transaction, id, edition: null, viewer.Person, clock.Now),
+                    await RegulationStore.BuildPutInForceCallAsync(
+                        transaction,
+                        id,
+                        edition: null,
+                        viewer.Person,
+                        clock.Now
+                    ),
                     .. RegulationStore.BuildRemoveCalls(id),
                     .. FileStore.BuildDeleteCalls(id),
                 ]);
@@ -176,7 +182,13 @@ public sealed class RegulationUploads(
         await transaction.CommitAsync([
             RegulationStore.BuildAddCall(regulation),
             .. RegulationStore.BuildFinishCalls(regulation.Id, content),
-            await RegulationStore.BuildPutInForceCallAsync(transaction, regulation.Id, described, viewer.Person, clock.Now),
+            await RegulationStore.BuildPutInForceCallAsync(
+                transaction,
+                regulation.Id,
+                described,
+                viewer.Person,
+                clock.Now
+            ),
             await BuildAuditCallAsync(transaction, viewer, Uploaded, regulation),
         ]);
         return null;

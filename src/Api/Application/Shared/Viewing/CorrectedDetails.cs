@@ -13,7 +13,9 @@ internal sealed record CorrectedDetails(MemberRecord Was, MemberRow? Renamed, Me
     {
         if (MemberHistory.AsOf(history, madeAt.Day, madeAt) is not { } was)
             return null;
-        var renamed = NameCorrections.FindCorrectionSince(history, madeAt, row => RegisterRows.CaseOf(row.Cause) is not null);
+        var renamed = NameCorrections.FindCorrectionSince(history, madeAt, row =>
+            RegisterRows.CaseOf(row.Cause) is not null
+        );
         var born = MemberHistory.Final(history)?.Born;
         var redated =
             born == was.Born ? null : Array.Find(history, row => row.RecordedAt > madeAt && row.Record.Born == born);

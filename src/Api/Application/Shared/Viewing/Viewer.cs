@@ -128,7 +128,11 @@ public sealed record Viewer(
     {
         var posts = directory
             .PostsOf(person, today)
-            .Select(post => new ViewerPost(post.Role, post.Organisation, directory.PathPrefixAt(post.Organisation, today))
+            .Select(post => new ViewerPost(
+                post.Role,
+                post.Organisation,
+                directory.PathPrefixAt(post.Organisation, today)
+            )
             {
                 May = directory.Roles.Find(post.Role)?.May ?? [],
             })

@@ -168,7 +168,12 @@ internal static class SimulatorEndpoints
         HttpContext http
     )
     {
-        var definition = await simulator.FindWorkflowAsync(id, request.Definition, request.Version, http.RequestAborted);
+        var definition = await simulator.FindWorkflowAsync(
+            id,
+            request.Definition,
+            request.Version,
+            http.RequestAborted
+        );
         return definition.IsRefused
             ? Problems.Create(definition.Refusal, http)
             : TypedResults.Ok(await scenarios.RunAllAsync(id, definition.Value, http.Language(), http.RequestAborted));

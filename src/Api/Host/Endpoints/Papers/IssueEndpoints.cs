@@ -21,8 +21,13 @@ internal static class IssueEndpoints
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
         papers.MapGet("issue", ListWaiting).Describe("ListPapersToIssue", "List the papers you need to issue");
         papers.MapPost("issue", Issue).Describe("IssuePapers", "Number and issue several papers in one transaction");
-        papers.MapGet("issued/pdf", DownloadPdf).Describe("DownloadIssuedPapers", "Download papers issued together as one PDF");
-        routes.MapGet("/papers/issued/pdf", DownloadPdf).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        papers
+            .MapGet("issued/pdf", DownloadPdf)
+            .Describe("DownloadIssuedPapers", "Download papers issued together as one PDF");
+        routes
+            .MapGet("/papers/issued/pdf", DownloadPdf)
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
     }
 
     private static async Task<Ok<WaitingPapersView>> ListWaiting(

@@ -97,7 +97,10 @@ internal static class PaperFileEndpoints
         WorkItemCommands commands
     )
     {
-        if (!WorkItemKey.TryParse(id, out var key) || await commands.RequestFromDraftAsync(caller.Viewer, key) is not { } draft)
+        if (
+            !WorkItemKey.TryParse(id, out var key)
+            || await commands.RequestFromDraftAsync(caller.Viewer, key) is not { } draft
+        )
             return TypedResults.NotFound();
         var preview = await previews.PreviewAsync(caller.Viewer, key, draft, caller.Language);
         var printed = preview.Papers.Select(paper => paper.Printed).ToList();

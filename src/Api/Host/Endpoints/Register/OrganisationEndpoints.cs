@@ -21,7 +21,9 @@ internal static class OrganisationEndpoints
                 TypedResults.Ok(await queries.ListAsync(caller.Viewer, parent, q, cursor, caller.Language))
             )
             .Describe("ListOrganisations", "List the organisations you can access");
-        organisations.MapGet("{id:int}", GetOrganisation).Describe("GetOrganisation", "Get an organisation and its posts");
+        organisations
+            .MapGet("{id:int}", GetOrganisation)
+            .Describe("GetOrganisation", "Get an organisation and its posts");
         routes.MapRegister();
         routes.MapProposals();
 

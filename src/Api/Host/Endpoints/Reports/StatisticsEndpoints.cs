@@ -52,10 +52,16 @@ internal static class StatisticsEndpoints
             .WithTags("Figures")
             .RefusesUnknownParameters();
 
-        statistics.MapGet("columns", ListColumns).Describe("ListReportColumns", "List the columns of a procedure's report");
-        statistics.MapGet("cases", GetCaseReport).Describe("GetCaseReport", "Count, sum or list the cases of a procedure");
+        statistics
+            .MapGet("columns", ListColumns)
+            .Describe("ListReportColumns", "List the columns of a procedure's report");
+        statistics
+            .MapGet("cases", GetCaseReport)
+            .Describe("GetCaseReport", "Count, sum or list the cases of a procedure");
         statistics.MapPost("search", Search).Describe("SearchCaseReport", "Get a report that is filtered by a text");
-        statistics.MapGet("steps", GetStepStatistics).Describe("GetStepStatistics", "Get processing times for a procedure's steps");
+        statistics
+            .MapGet("steps", GetStepStatistics)
+            .Describe("GetStepStatistics", "Get processing times for a procedure's steps");
         statistics
             .MapGet("step-totals", (string procedure, Caller caller, StepTotals totals) =>
                 totals.ListAsync(procedure, caller.Aborted)

@@ -76,7 +76,8 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
         {
             XText text => text.Value,
             XElement { Name.LocalName: "c" } code => $"`{CamelCaseIfProperty(code.Value)}`",
-            XElement { Name.LocalName: "paramref" } parameter => $"`{ToCamelCase((string)parameter.Attribute("name")!)}`",
+            XElement { Name.LocalName: "paramref" } parameter =>
+                $"`{ToCamelCase((string)parameter.Attribute("name")!)}`",
             XElement link when link.Attribute("cref") is { } target => $"`{ShortNameOf(target.Value)}`",
             XElement other => other.Value,
             _ => "",

@@ -45,7 +45,11 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         var audience = policies
             .Select(policy => WhoMayCall.GetValueOrDefault(policy))
             .LastOrDefault(who => who is not null);
-        operation.Description = CodeComments.JoinParagraphs(operation.Description, comments.FindText(handler), audience);
+        operation.Description = CodeComments.JoinParagraphs(
+            operation.Description,
+            comments.FindText(handler),
+            audience
+        );
         DescribeParameters(operation, handler);
 
         // an empty requirement means that no sign-in is needed
@@ -68,7 +72,9 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
                 parameter.Required = false;
             var name = parameter.Name!;
             var common = parameter.In == ParameterLocation.Query ? CommonParameters.GetValueOrDefault(name) : null;
-            parameter.Description = comments.FindParameterText(handler, name) ?? FindGroupedParameterText(handler, name) ?? common;
+            parameter.Description = comments.FindParameterText(handler, name)
+                ?? FindGroupedParameterText(handler, name)
+                ?? common;
         }
     }
 

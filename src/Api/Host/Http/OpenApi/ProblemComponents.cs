@@ -69,7 +69,8 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
         return Task.CompletedTask;
     }
 
-    private static string FormatCodes(IEnumerable<string> codes) => string.Join(", ", codes.Select(code => $"`{code}`"));
+    private static string FormatCodes(IEnumerable<string> codes) =>
+        string.Join(", ", codes.Select(code => $"`{code}`"));
 
     private static OpenApiResponse Response(string description, string exampleCode, OpenApiDocument document) =>
         new()

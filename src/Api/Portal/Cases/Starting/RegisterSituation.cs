@@ -43,7 +43,8 @@ internal sealed record RegisterSituation(Situation Situation, string Editing, st
     ];
 
     /// <summary>Links to the page on which the user chooses the member.</summary>
-    public SituationLink Link => new(Situation, Subject.Member, $"/cases/start/{RouteSegment}?situation={Situation.Id}");
+    public SituationLink Link =>
+        new(Situation, Subject.Member, $"/cases/start/{RouteSegment}?situation={Situation.Id}");
 
     public SituationLink LinkFor(int member, bool proposes) =>
         Link with

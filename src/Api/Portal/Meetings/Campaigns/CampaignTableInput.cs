@@ -77,7 +77,9 @@ internal static class CampaignTableInput
                 .OrderByDescending(HasTickedYesNo)
         )
         foreach (var row in line.Rows.Where(row => row.IsOpen))
-            if ((await commands.CompleteAsync(viewer, row.Key, typed.BuildCompletion(line, row))).Refusal is { } refusal)
+            if (
+                (await commands.CompleteAsync(viewer, row.Key, typed.BuildCompletion(line, row))).Refusal is { } refusal
+            )
                 refusals[keys.IndexOf(row.Key)] = refusal;
             else
                 saved++;

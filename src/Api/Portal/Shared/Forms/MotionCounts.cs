@@ -51,7 +51,8 @@ internal static class MotionCounts
     private static string? NameOf(JsonElement motion, FieldView motions) =>
         motions.Fields![0].Options?.FirstOrDefault(option => option.Id == FormJson.TextAt(motion, Motion))?.Label;
 
-    private static bool HasCount(JsonElement motion) => CountColumns.Any(count => FormJson.TextAt(motion, count).Length > 0);
+    private static bool HasCount(JsonElement motion) =>
+        CountColumns.Any(count => FormJson.TextAt(motion, count).Length > 0);
 
     private static JsonElement[] RowsOf(JsonElement? rows) =>
         rows is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : [];

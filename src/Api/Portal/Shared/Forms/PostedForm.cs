@@ -89,7 +89,9 @@ public static class PostedForm
         {
             rows = PackedRows.Unpack(packed);
             foreach (
-                var shown in RowWindow.ParseRowNumbers(form[PackedRows.ShownRowsName(path)].ToString()).Where(row => row < rows.Count)
+                var shown in RowWindow
+                    .ParseRowNumbers(form[PackedRows.ShownRowsName(path)].ToString())
+                    .Where(row => row < rows.Count)
             )
                 rows[shown] = ReadRow(columns, form, FieldPath.Row(path, shown));
             return rows;

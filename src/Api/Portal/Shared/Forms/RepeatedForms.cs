@@ -77,7 +77,9 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 
     private async Task RecordResultAsync(HttpContext http, FormSubmission submission)
     {
-        var address = http.Response.Headers.Location is [{ } location] ? OutboxPosts.FormatForReplay(http, location) : null;
+        var address = http.Response.Headers.Location is [{ } location]
+            ? OutboxPosts.FormatForReplay(http, location)
+            : null;
         var hasActed = http.Items[HasActedKey] as bool? ?? address is not null;
         try
         {

@@ -20,7 +20,8 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
 
     public static string SearchBoxName(string path) => "find." + path;
 
-    public static RowWindow Read(IQueryCollection query) => new(query["list"], ParseRowNumbers(query["rows"].ToString()));
+    public static RowWindow Read(IQueryCollection query) =>
+        new(query["list"], ParseRowNumbers(query["rows"].ToString()));
 
     /// <summary>Returns the page that contains a row.</summary>
     public static RowWindow Around(string list, int row) =>

@@ -40,7 +40,13 @@ internal static class UnitAndDays
         (string, string?) DayParameter(string name) =>
             (
                 name,
-                string.Concat(form[name].ToString().Trim().Take(20).Select(character => char.IsLetter(character) ? '?' : character))
+                string.Concat(
+                    form[name]
+                        .ToString()
+                        .Trim()
+                        .Take(20)
+                        .Select(character => char.IsLetter(character) ? '?' : character)
+                )
             );
     }
 }

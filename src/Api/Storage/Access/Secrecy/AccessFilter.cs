@@ -34,7 +34,8 @@ internal static class AccessFilter
         }
         if (scope.HidesRestricted)
             return cases.Where(notSecret).Where(Either(inUnits, row => casesWithWork.Contains(row.Id)));
-        Expression<Func<CaseRow, bool>> hasAccess = row => casesWithWork.Contains(row.Id) || grantedCases.Contains(row.Id);
+        Expression<Func<CaseRow, bool>> hasAccess = row =>
+            casesWithWork.Contains(row.Id) || grantedCases.Contains(row.Id);
         return cases.Where(Either(Both(notSecret, inUnits), hasAccess));
     }
 

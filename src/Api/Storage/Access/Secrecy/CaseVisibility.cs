@@ -27,7 +27,11 @@ internal static class CaseVisibility
         var steps = new HashSet<string>();
         foreach (var row in grants)
         {
-            if (row.Step is not { } step || visibleStepsByStep is null || !visibleStepsByStep.TryGetValue(step, out var shown))
+            if (
+                row.Step is not { } step
+                || visibleStepsByStep is null
+                || !visibleStepsByStep.TryGetValue(step, out var shown)
+            )
                 return [];
             steps.UnionWith(shown.Append(step));
         }
@@ -38,7 +42,12 @@ internal static class CaseVisibility
 
     /// <summary>Returns the state as the reader may know it, or null if the reader may not know of the case.</summary>
     /// <param name="seesSecretSteps">for a case without an access list: whether the reader may see its secret steps</param>
-    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionCatalogue definitions, bool seesSecretSteps)
+    public static CaseState? VisibleState(
+        CaseState @case,
+        ReadScope scope,
+        DefinitionCatalogue definitions,
+        bool seesSecretSteps
+    )
     {
         if (scope.IsSystem || (@case.Circle is null && seesSecretSteps))
             return @case;

@@ -356,7 +356,8 @@ internal sealed class Redaction
             _ => @event,
         };
 
-        string NeutralReason(string reason) => reason == secret.Comment || secrets.IsSecretOutcomeLabel(reason) ? words.Vi : reason;
+        string NeutralReason(string reason) =>
+            reason == secret.Comment || secrets.IsSecretOutcomeLabel(reason) ? words.Vi : reason;
     }
 
     /// <summary>Returns every version on which the case has run, the current one last.</summary>

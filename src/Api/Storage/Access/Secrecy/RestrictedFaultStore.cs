@@ -30,7 +30,10 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
 
     /// <summary>Stores a repair request. It replaces any earlier request for the case.</summary>
     public Task RequestRepairAsync(RequestedRepair repair) =>
-        settings.SetAsync(SettingPrefix + marks.Compute(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
+        settings.SetAsync(
+            SettingPrefix + marks.Compute(repair.Case),
+            JsonSerializer.Serialize(repair, CaseJson.Options)
+        );
 
     /// <summary>Returns the requested repair, or null if there is none.</summary>
     public async Task<RequestedRepair?> RequestedRepairAsync(string mark) =>

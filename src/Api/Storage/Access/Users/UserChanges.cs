@@ -183,11 +183,13 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         return found;
     }
 
-    public void SetEmail(PersonId person, string? email) => emailChanges.Add(ContactStore.BuildSetEmailCall(person, email));
+    public void SetEmail(PersonId person, string? email) =>
+        emailChanges.Add(ContactStore.BuildSetEmailCall(person, email));
 
     public void SetPhone(PersonId person, string? phone) => calls.Add(ContactStore.BuildSetPhoneCall(person, phone));
 
-    public void SetMailChoice(PersonId person, MailChoice choice) => calls.Add(MailChoiceStore.BuildSetCall(person, choice));
+    public void SetMailChoice(PersonId person, MailChoice choice) =>
+        calls.Add(MailChoiceStore.BuildSetCall(person, choice));
 
     public void Put(Account account) => calls.Add(AccountStore.BuildSaveCall(account));
 

@@ -172,7 +172,9 @@ public sealed class UserStore(
         var page = await rows.OrderByDescending(row => row.Number).Take(pageSize + 1).ToListAsync(cancel);
         return (
             [.. page.Take(pageSize).Select(EntryOf)],
-            page.Count > pageSize ? Cursor.Write(page[pageSize - 1].Number.ToString(CultureInfo.InvariantCulture)) : null
+            page.Count > pageSize
+                ? Cursor.Write(page[pageSize - 1].Number.ToString(CultureInfo.InvariantCulture))
+                : null
         );
     }
 
@@ -215,7 +217,9 @@ public sealed class UserStore(
         return await LatestAsync(
             organisation is { } at
                 ? db.AdministrationActs.Where(row =>
-                    row.Organisation == at && row.Person == default(PersonId) && !EF.Functions.Like(row.Act, PaperActPattern)
+                    row.Organisation == at
+                    && row.Person == default(PersonId)
+                    && !EF.Functions.Like(row.Act, PaperActPattern)
                 )
                 : db.AdministrationActs.Where(row => numbers.Contains(row.Number)),
             cancel

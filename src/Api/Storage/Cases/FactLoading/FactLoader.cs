@@ -238,7 +238,15 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         var since = fact.OrEarlier ? fact.On.AddYears(-1) : fact.On;
         await read([
             new Query(
-                ReadMeetings.With(viewer.Person, InboxStore.LostPostsOf(viewer), fact.Organisation, fact.Body, Case, since, fact.On),
+                ReadMeetings.With(
+                    viewer.Person,
+                    InboxStore.LostPostsOf(viewer),
+                    fact.Organisation,
+                    fact.Body,
+                    Case,
+                    since,
+                    fact.On
+                ),
                 row =>
                 {
                     if (

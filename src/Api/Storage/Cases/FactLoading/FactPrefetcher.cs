@@ -78,6 +78,8 @@ internal sealed class FactPrefetcher(
 
     private IEnumerable<FactKey> KeysOf(EvaluationPoint point, Asker asker) =>
         learned.TryGetValue(point, out var samples)
-            ? samples.SelectMany(sample => sample.Keys.Select(key => asker.PredictFact(key, sample.By))).OfType<FactKey>()
+            ? samples
+                .SelectMany(sample => sample.Keys.Select(key => asker.PredictFact(key, sample.By)))
+                .OfType<FactKey>()
             : [];
 }

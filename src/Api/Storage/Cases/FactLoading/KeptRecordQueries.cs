@@ -65,7 +65,10 @@ internal static class KeptRecordQueries
                 .. ReadOfPlaces.BuildQueries(places, row => endingRecords.Add(ReadSubjectRecord(row)), endedBy),
             ]);
 
-        var endingRecordsBySubject = endingRecords.ToLookup(stored => (stored.Person, stored.Organisation), stored => stored.Record);
+        var endingRecordsBySubject = endingRecords.ToLookup(
+            stored => (stored.Person, stored.Organisation),
+            stored => stored.Record
+        );
         return
         [
             .. from stored in records

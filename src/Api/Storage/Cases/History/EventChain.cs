@@ -49,7 +49,13 @@ internal static class EventChain
         row.DecryptedBytesOrNull(7) is { } packed ? Packed.Open(packed) : [];
 
     /// <param name="row"><see cref="Entries.Columns"/>, and then format, digest and hash</param>
-    public static bool IsEntryIntact(CaseId @case, CaseEntry entry, ReadOnlySpan<byte> payload, Row row, byte[] previous)
+    public static bool IsEntryIntact(
+        CaseId @case,
+        CaseEntry entry,
+        ReadOnlySpan<byte> payload,
+        Row row,
+        byte[] previous
+    )
     {
         var digest = row.Bytes(9);
         return (row.IsNull(7) || DigestOf(payload).AsSpan().SequenceEqual(digest))

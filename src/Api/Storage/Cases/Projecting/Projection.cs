@@ -439,7 +439,12 @@ public static class Projection
     }
 
     /// <summary>Returns the email that tells the colleague of a question, or the asker of its answer.</summary>
-    private static MailRow MailOf(ColleagueEvent colleagueEvent, CaseState after, CaseEntry entry, Definition? definition)
+    private static MailRow MailOf(
+        ColleagueEvent colleagueEvent,
+        CaseState after,
+        CaseEntry entry,
+        Definition? definition
+    )
     {
         var question = colleagueEvent.Question;
         var isAnswer = colleagueEvent is QuestionAnswered;

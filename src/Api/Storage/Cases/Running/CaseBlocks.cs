@@ -31,7 +31,7 @@ internal sealed class CaseBlocks(
                     cancel
                 ),
             cancel,
-            lost: sent.Forget
+            onLostRace: sent.Forget
         );
     }
 
@@ -55,7 +55,7 @@ internal sealed class CaseBlocks(
                         cancel
                     ),
                 cancel,
-                lost: sent.Forget
+                onLostRace: sent.Forget
             );
             return (results, unwritten.Papers);
         }

@@ -254,7 +254,7 @@ public sealed class CaseRunner
         CancellationToken cancel
     )
     {
-        var results = await database.RetryAsync(TryAsync, cancel, lost: retryState.LoseRace);
+        var results = await database.RetryAsync(TryAsync, cancel, onLostRace: retryState.LoseRace);
         if (retryState.IsExclusive && TreeChanged is { } reroute)
             await reroute();
         return await FollowUpAsync(results, cancel);

@@ -27,7 +27,15 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
             await transaction.WriteAsync(unsent);
         if (command is FollowVotes follow && corrected.Contains(id))
             command = follow with { JoinsPrevious = true };
-        var step = await planner.PlanAsync(transaction, id, command, results.Count, retryState, referenceData, idempotency);
+        var step = await planner.PlanAsync(
+            transaction,
+            id,
+            command,
+            results.Count,
+            retryState,
+            referenceData,
+            idempotency
+        );
         unsent = step.Rows?.Calls ?? [];
         if (step.Rows is { } rows)
         {

@@ -67,7 +67,9 @@ internal static class EffectRows
         var numbered = effects
             .OfType<RecordEffect>()
             .Where(effect => effect.Row.Kind is RecordKinds.Card or RecordKinds.Badge);
-        rows.AddRange(HeldNumbers.BuildNewRecordCalls([.. numbered.Select(effect => effect.Of).OfType<PersonId>()], now));
+        rows.AddRange(
+            HeldNumbers.BuildNewRecordCalls([.. numbered.Select(effect => effect.Of).OfType<PersonId>()], now)
+        );
         if (tree == directory)
             return;
         rows.Add(ReferenceDataCache.BuildInvalidateCall());

@@ -63,7 +63,9 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         {
             rows.AddRange(LeftDrafts.BuildCalls(task, after, definition, now.Day));
             if (!isSilent)
-                rows.AddRange(MovedWorkStore.BuildRecordCalls(after.Id, task.After.Id, entry, task.GainedBy, task.LostBy));
+                rows.AddRange(
+                    MovedWorkStore.BuildRecordCalls(after.Id, task.After.Id, entry, task.GainedBy, task.LostBy)
+                );
         }
         rows.AddSubject(
             before,

@@ -67,7 +67,9 @@ public sealed class OpeningPipeline<TPlan>(
         {
             written = [first];
             var maxBlocks =
-                first == decided && !first.Plan.YieldsToUsers ? Math.Min(undisturbedBlockCount, database.BlocksInCommit) : 1;
+                first == decided && !first.Plan.YieldsToUsers
+                    ? Math.Min(undisturbedBlockCount, database.BlocksInCommit)
+                    : 1;
             while (written.Count < maxBlocks)
             {
                 await written[^1].WriteAsync(transaction.WriteAsync);

@@ -35,7 +35,12 @@ internal static class OrdinarySteps
     public static IEnumerable<Call> MergeCalls(StepRows[] steps)
     {
         var inOrder = steps.SelectMany(step => step.Calls);
-        Call[][] callsByStep = [.. steps.Select(step => step.Calls.Where(call => !SubCaseCalls.IsRecount(call)).ToArray())];
-        return callsByStep.All(Order.CanMerge) ? Order.Merge(callsByStep).Concat(SubCaseCalls.RecountTogether(inOrder)) : inOrder;
+        Call[][] callsByStep =
+        [
+            .. steps.Select(step => step.Calls.Where(call => !SubCaseCalls.IsRecount(call)).ToArray()),
+        ];
+        return callsByStep.All(Order.CanMerge)
+            ? Order.Merge(callsByStep).Concat(SubCaseCalls.RecountTogether(inOrder))
+            : inOrder;
     }
 }

@@ -32,7 +32,7 @@ internal sealed class SingleOpener(
     )
     {
         var hasLostRace = false;
-        return database.RetryAsync(TryAsync, cancel, lost: () => hasLostRace = true);
+        return database.RetryAsync(TryAsync, cancel, onLostRace: () => hasLostRace = true);
 
         async Task<RunResult> TryAsync()
         {
@@ -45,7 +45,9 @@ internal sealed class SingleOpener(
             Task<RunResult> OpenAloneAsync() =>
                 database.RunAsync(
                     transaction =>
-                        RepeatedRequests.RunOnceAsync(transaction, hasLostRace, idempotency, () => CommitAsync(transaction)),
+                        RepeatedRequests.RunOnceAsync(transaction, hasLostRace, idempotency, () =>
+                            CommitAsync(transaction)
+                        ),
                     alone: true,
                     cancel
                 );

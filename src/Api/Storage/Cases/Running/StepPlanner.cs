@@ -203,7 +203,9 @@ internal sealed class StepPlanner(
         if (!before.IsClosed || after.IsClosed || !definition.Start.Single || after.Occasion is not null)
             return null;
         var key = SubjectKeys.Create(after.Subject, settings.SubjectKey);
-        var open = await read.ListAsync(StepStatements.BuildReadOpenSubjectCall(after.Procedure, key), row => row.Case(0));
+        var open = await read.ListAsync(StepStatements.BuildReadOpenSubjectCall(after.Procedure, key), row =>
+            row.Case(0)
+        );
         if (open is not [var other, ..])
             return null;
         if (definition.Class.IsNeedToKnow())

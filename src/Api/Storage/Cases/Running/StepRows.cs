@@ -227,7 +227,12 @@ internal sealed class StepRows(DataCipher cipher)
         if (rows.TakenBack is { } first)
             calls.Add(StepStatements.OutdateMails.With(after.Id, first, entry.Number));
         foreach (var moved in rows.Moved)
-            calls.Add(StepStatements.OutdateReminders.With(after.Id, ReminderKey.PatternForDeadline(after.Id, moved.Id, moved.Due)));
+            calls.Add(
+                StepStatements.OutdateReminders.With(
+                    after.Id,
+                    ReminderKey.PatternForDeadline(after.Id, moved.Id, moved.Due)
+                )
+            );
         foreach (var mail in rows.Mails)
             calls.Add(
                 StepStatements.QueueMail.With(
@@ -247,7 +252,10 @@ internal sealed class StepRows(DataCipher cipher)
     private void AddPapers(CaseState after, CaseEntry entry, ProjectedRows rows)
     {
         // only the person who typed a held number gets it; for everybody else it counts as used
-        var held = entry.Events.OfKind<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
+        var held = entry
+            .Events.OfKind<PaperIssued>()
+            .Where(issued => issued.Held)
+            .Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {
             if (held.Contains(paper.Number))
@@ -382,7 +390,9 @@ internal sealed class StepRows(DataCipher cipher)
                 Append(row);
         }
         calls.AddRange(RegisterRows.BuildCalls(earlierRows, added, directory, now));
-        calls.AddRange(VoteBaseStore.BuildAddCalls(VoteBaseChange.ListForMember(earlierRows, added, directory, now), now));
+        calls.AddRange(
+            VoteBaseStore.BuildAddCalls(VoteBaseChange.ListForMember(earlierRows, added, directory, now), now)
+        );
 
         void Append(MemberRow row)
         {

@@ -26,12 +26,16 @@ internal static class UndoRows
             var history = await loader.HistoryAsync(person);
             var added = MemberUndo.BuildRows(history, causes, directory, now, cause).Rows;
             calls.AddRange(RegisterRows.BuildCalls(history, added, directory, now));
-            calls.AddRange(VoteBaseStore.BuildAddCalls(VoteBaseChange.ListForMember(history, added, directory, now), now));
+            calls.AddRange(
+                VoteBaseStore.BuildAddCalls(VoteBaseChange.ListForMember(history, added, directory, now), now)
+            );
             calls.AddRange(RecordRows.BuildUndoCalls(await RecordRows.ListAsync(loader, person), causes, now, cause));
         }
         calls.AddRange(HeldNumbers.BuildRestoredRecordCalls(undone.People));
         foreach (var organisation in undone.Organisations)
-            calls.AddRange(RecordRows.BuildUndoCalls(await RecordRows.ListAsync(loader, organisation), causes, now, cause));
+            calls.AddRange(
+                RecordRows.BuildUndoCalls(await RecordRows.ListAsync(loader, organisation), causes, now, cause)
+            );
         return calls;
     }
 }

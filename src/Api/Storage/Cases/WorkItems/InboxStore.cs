@@ -63,7 +63,9 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         Str,
         Str
     );
-    private static readonly OwnWorkStatement Returned = BuildAssignedStatement("a.box in ('mine', 'queue') and a.returned");
+    private static readonly OwnWorkStatement Returned = BuildAssignedStatement(
+        "a.box in ('mine', 'queue') and a.returned"
+    );
     private static readonly OwnWorkStatement Waiting = new(
         $"select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id where {WaitsForOthers}"
     );
@@ -101,7 +103,12 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     private static readonly ManyStatement Workload = BuildWorkloadStatement("'mine'"),
         WorkloadWithQueue = BuildWorkloadStatement("'mine', 'queue'");
 
-    private static readonly Statement[] Assignees = [BuildAssigneesStatement(16), BuildAssigneesStatement(50), BuildAssigneesStatement(200)];
+    private static readonly Statement[] Assignees =
+    [
+        BuildAssigneesStatement(16),
+        BuildAssigneesStatement(50),
+        BuildAssigneesStatement(200),
+    ];
 
     // the few items come first: "cross join" stops SQLite from starting with the large table
     private static Statement BuildAssigneesStatement(int items) =>

@@ -128,7 +128,9 @@ public sealed class ReroutingStore(IDatabase database)
                 queries.Add(CollectCases(EverAboutPerson.With(change.People[0], Concealed.Alias(change.People[0]))));
                 break;
             case RoutingChangeKind.Details:
-                queries.AddRange((await BuildFindCopiesCallsAsync(change, directory, today, cancel)).Select(CollectCases));
+                queries.AddRange(
+                    (await BuildFindCopiesCallsAsync(change, directory, today, cancel)).Select(CollectCases)
+                );
                 break;
             case RoutingChangeKind.Presence:
                 queries.AddRange(change.People.Select(person => CollectCases(OfPerson.With(person))));

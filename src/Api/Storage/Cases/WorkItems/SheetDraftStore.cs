@@ -48,7 +48,9 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
         var affectedRows = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
         if (affectedRows[0] == 0)
             return null;
-        return expectedVersion is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
+        return expectedVersion is { } before
+            ? new Draft(typed, before + 1, now)
+            : await FindAsync(person, sheet, cancel);
     }
 
     public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) =>

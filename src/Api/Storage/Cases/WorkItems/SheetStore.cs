@@ -139,7 +139,9 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                     );
             }));
         var definitions = referenceData.Current.Definitions;
-        return found.Count <= ParallelThreshold ? [.. found.Select(ToSheetWork)] : [.. found.AsParallel().Select(ToSheetWork)];
+        return found.Count <= ParallelThreshold
+            ? [.. found.Select(ToSheetWork)]
+            : [.. found.AsParallel().Select(ToSheetWork)];
 
         SheetWork ToSheetWork((int Item, byte[] State, Draft? Draft, bool SeesRestrictedSteps) row)
         {

@@ -212,7 +212,8 @@ public sealed class CampaignStore(IDatabase database)
         );
 
     /// <summary>Checks whether any campaign is not over yet.</summary>
-    public async Task<bool> AnyActiveAsync(CancellationToken cancel) => await database.AnyAsync(ReadAnyActive.With(), cancel);
+    public async Task<bool> AnyActiveAsync(CancellationToken cancel) =>
+        await database.AnyAsync(ReadAnyActive.With(), cancel);
 
     /// <summary>The steps of a case that have been launched.</summary>
     public Task<ImmutableArray<StoredCampaign>> ListForCaseAsync(CaseId @case, CancellationToken cancel = default) =>

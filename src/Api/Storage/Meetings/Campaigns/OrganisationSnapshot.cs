@@ -67,5 +67,7 @@ public sealed class OrganisationSnapshot
         recordValues.GetValueOrDefault((organisation, name), Value.Empty);
 
     public int CountOf(OrganisationId organisation, bool fullMembersOnly) =>
-        fullMembersOnly ? counts.GetValueOrDefault(organisation).Officials : counts.GetValueOrDefault(organisation).Members;
+        fullMembersOnly
+            ? counts.GetValueOrDefault(organisation).Officials
+            : counts.GetValueOrDefault(organisation).Members;
 }

@@ -32,7 +32,10 @@ internal static class RelatedCaseLoader
         );
 
     private static readonly Statement ReadAboutPerson = BuildSubjectStatement("c.subject_person = $1", Int),
-        ReadAboutOrganisation = BuildSubjectStatement($"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'", Int);
+        ReadAboutOrganisation = BuildSubjectStatement(
+            $"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'",
+            Int
+        );
 
     public static async Task<ImmutableArray<RelatedCase>> ReadAsync(Func<Query[], Task> read, RelatedFact fact) =>
         (await ReadManyAsync(read, [fact]))[0];

@@ -74,7 +74,8 @@ internal sealed class SubCaseCount(CaseId parent, string step)
         var procedureIndex = ScopeKey.From(row.Row).Opens;
         return procedureIndex == 0
             ? CountKeysOf(row)
-            : CountKeysOf(row).Select(countKey => string.Create(CultureInfo.InvariantCulture, $"{procedureIndex}:{countKey}"));
+            : CountKeysOf(row)
+                .Select(countKey => string.Create(CultureInfo.InvariantCulture, $"{procedureIndex}:{countKey}"));
     }
 
     private static IEnumerable<string> CountKeysOf(SubCaseRow row)

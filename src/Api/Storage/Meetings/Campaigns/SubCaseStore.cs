@@ -165,7 +165,10 @@ public sealed class SubCaseStore(IDatabase database)
         if (rows.Count <= PageSize)
             return ([.. rows], null);
         var lastOfPage = rows[PageSize - 1].Row;
-        return ([.. rows.Take(PageSize)], Cursor.Write((lastOfPage.NextDue ?? Never).ToIso(), lastOfPage.UnitPath, lastOfPage.Row));
+        return (
+            [.. rows.Take(PageSize)],
+            Cursor.Write((lastOfPage.NextDue ?? Never).ToIso(), lastOfPage.UnitPath, lastOfPage.Row)
+        );
     }
 
     /// <summary>Counts a unit below the grassroots organisations from its rows.</summary>
@@ -180,8 +183,9 @@ public sealed class SubCaseStore(IDatabase database)
         var tally = new Tally(today, procedureIndex);
         await database.ReadAsync(
             cancel,
-            new Query(SubCaseStatements.ReadUnitCounts.With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)), row =>
-                tally.Add(row.Text(0), (int)row.Long(1))
+            new Query(
+                SubCaseStatements.ReadUnitCounts.With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)),
+                row => tally.Add(row.Text(0), (int)row.Long(1))
             )
         );
         return tally;

@@ -20,6 +20,7 @@ public sealed class Tally(DateOnly today, int? procedureIndex = null)
 
     /// <summary>For each milestone, the number of cases that have reached it.</summary>
     public int[] Reached { get; } = new int[Campaign.MaxMilestones];
+
     /// <summary>For each milestone, the number of cases that reached it late or are overdue for it.</summary>
     public int[] LateAt { get; } = new int[Campaign.MaxMilestones];
 
@@ -85,7 +86,10 @@ public sealed class Tally(DateOnly today, int? procedureIndex = null)
             && countKey.IndexOf(':', StringComparison.Ordinal) is > 0 and var end
         )
         {
-            if (procedureIndex is null || procedureIndex == int.Parse(countKey.AsSpan(0, end), CultureInfo.InvariantCulture))
+            if (
+                procedureIndex is null
+                || procedureIndex == int.Parse(countKey.AsSpan(0, end), CultureInfo.InvariantCulture)
+            )
                 AddUnprefixed(countKey[(end + 1)..], amount);
         }
         else if (procedureIndex is null or 0)

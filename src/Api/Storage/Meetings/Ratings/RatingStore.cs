@@ -151,7 +151,11 @@ public sealed class RatingStore(IDatabase database)
         int count,
         CancellationToken cancel = default
     ) =>
-        await database.ListAsync(ReadPlace.With(year, @object, grade, underReview, path, after, count), ReadRating, cancel);
+        await database.ListAsync(
+            ReadPlace.With(year, @object, grade, underReview, path, after, count),
+            ReadRating,
+            cancel
+        );
 
     /// <summary>Returns all ratings that were decided in these organisations, by path.</summary>
     public async Task<ILookup<string, StoredRating>> ListAsync(

@@ -84,6 +84,9 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
     }
 
     private IEnumerable<string> VoteStepsIn(string version) =>
-        referenceData.Current.Definitions.Find(version)?.Nodes.Values.Where(WaitingVote.IsCommitteeVote).Select(step => step.Id)
+        referenceData
+            .Current.Definitions.Find(version)
+            ?.Nodes.Values.Where(WaitingVote.IsCommitteeVote)
+            .Select(step => step.Id)
         ?? [];
 }

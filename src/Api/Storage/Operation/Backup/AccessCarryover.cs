@@ -54,7 +54,8 @@ internal sealed class AccessCarryover(
         [
             .. from account in restored.Accounts.Rows
             let latest = newest[(account["user_name"], account["person"])]
-            let carried = WithCredentials(account, latest.Row, latest.Source).SetItem(StampColumn, Credentials.NewStamp())
+            let carried = WithCredentials(account, latest.Row, latest.Source)
+                .SetItem(StampColumn, Credentials.NewStamp())
             select new CarriedAccount(latest.Source, latest.Row, isComplete ? carried : WithoutSingleUse(carried)),
         ];
     }
@@ -67,7 +68,10 @@ internal sealed class AccessCarryover(
         if (ciphers[source] is { } from && ciphers[restored] is { } to)
             return carried.SetItem(SecretColumn, to.Encrypt(from.Decrypt(secret)));
         // a new second factor comes with a new stamp
-        if (account.GetValueOrDefault(SecretColumn) is string restoredSecret && Equals(account[StampColumn], latest[StampColumn]))
+        if (
+            account.GetValueOrDefault(SecretColumn) is string restoredSecret
+            && Equals(account[StampColumn], latest[StampColumn])
+        )
             return carried.SetItem(SecretColumn, restoredSecret);
         // the factor is unreadable, and the password alone must not be enough
         return ClearColumns(carried, SecretColumn, "totp_step", "recovery_hashes", "password_hash", "recovery_address");
@@ -90,7 +94,9 @@ internal sealed class AccessCarryover(
     private IEnumerable<StoredRow> Passkeys(CarriedAccount[] accounts) =>
         RestampValidRows(accounts, facts => facts.Passkeys, ownerColumn: "user_name")
             .Select(passkey => isComplete ? passkey : passkey.SetItem(LostColumn, true))
-            .Where(passkey => restored.Passkeys.HasColumn(LostColumn) || passkey.GetValueOrDefault(LostColumn) is not true);
+            .Where(passkey =>
+                restored.Passkeys.HasColumn(LostColumn) || passkey.GetValueOrDefault(LostColumn) is not true
+            );
 
     /// <summary>
     /// These rows work only while they have their account's stamp. Returns those that still have it, with the new
@@ -108,7 +114,8 @@ internal sealed class AccessCarryover(
 
         (object?, object?) OwnerOf(StoredRow row) => (row[ownerColumn], row.GetValueOrDefault(StampColumn));
 
-        static StoredRow Restamped(StoredRow row, CarriedAccount account) => row.SetItem(StampColumn, account.Carried[StampColumn]);
+        static StoredRow Restamped(StoredRow row, CarriedAccount account) =>
+            row.SetItem(StampColumn, account.Carried[StampColumn]);
     }
 
     private IEnumerable<StoredRow> ServiceAccounts()

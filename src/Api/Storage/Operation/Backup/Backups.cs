@@ -85,7 +85,12 @@ public sealed class Backups
     }
 
     /// <param name="plainFile">receives the unencrypted copy</param>
-    private async Task WritePartialFileAsync(string plainFile, string partialFile, bool forTests, CancellationToken cancel)
+    private async Task WritePartialFileAsync(
+        string plainFile,
+        string partialFile,
+        bool forTests,
+        CancellationToken cancel
+    )
     {
         // only its owner may read the file: it holds all the office's data and the keys of its sessions
         await using (File.Open(plainFile, OwnerOnly(FileMode.Create))) { }

@@ -63,7 +63,9 @@ internal static class SubCaseVerification
             Shown = row.DecryptedTextOrNull(10),
             Milestones = SubCaseStatements.DaysOf(row, 11),
         };
-        return SubCaseStatements.BuildPutCall(stored).Values.SequenceEqual(SubCaseStatements.BuildPutCall(expected).Values);
+        return SubCaseStatements
+            .BuildPutCall(stored)
+            .Values.SequenceEqual(SubCaseStatements.BuildPutCall(expected).Values);
     }
 
     /// <summary>Whoever is taken out of the scope and added again gets a new case, which takes the row of the closed one.</summary>

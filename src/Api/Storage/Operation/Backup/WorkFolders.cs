@@ -19,7 +19,9 @@ internal static class WorkFolders
     /// <summary>Runs the work with the name of a temporary file. If that file's disk runs full, it runs again in the next place.</summary>
     public static async Task WithFileAsync(IStore store, Func<string, Task> work)
     {
-        var (folders, size) = store is SqliteStore sqlite ? PlacesFor(sqlite.File) : ([Path.GetTempPath(), SharedMemoryFolder], 0);
+        var (folders, size) = store is SqliteStore sqlite
+            ? PlacesFor(sqlite.File)
+            : ([Path.GetTempPath(), SharedMemoryFolder], 0);
         foreach (var folder in folders.Where(folder => HasRoom(folder, size)))
         {
             var file = Path.Combine(folder, $"procedures-copy-{Path.GetRandomFileName()}");

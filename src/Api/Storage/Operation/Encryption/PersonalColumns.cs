@@ -62,7 +62,11 @@ internal static class PersonalColumns
             Filter = $"{AnswerStore.IsCollecting} and shown is not null",
         },
         new("files", "name", Str, [("id", Str)]),
-        new("records", "person", Int, RowKey) { Filter = $"{IsSanction} and person is not null", Rewrite = RewriteAlias },
+        new("records", "person", Int, RowKey)
+        {
+            Filter = $"{IsSanction} and person is not null",
+            Rewrite = RewriteAlias,
+        },
         new("records", "data", Str, RowKey) { Filter = IsSanction, Rewrite = RewriteJson },
         new("member_rows", "record", Str, RowKey),
         new("member_rows", "cause", Str, RowKey)

@@ -48,7 +48,10 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         var hasSetbacks = all.ToLookup(item => setbacksByKey.ContainsKey(batches.KeyOf(item)));
         var failedItems = new ConcurrentQueue<T>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = batches.Parallelism, CancellationToken = cancel };
-        foreach (var attemptItems in hasSetbacks[false].Chunk(Math.Max(MaxItemsInAttempt, batches.Size * batches.Parallelism)))
+        foreach (
+            var attemptItems in hasSetbacks[false]
+                .Chunk(Math.Max(MaxItemsInAttempt, batches.Size * batches.Parallelism))
+        )
             await RunAsAttemptAsync(new(batches.Kind.Id, [.. attemptItems.Select(batches.KeyOf)]), () =>
                 Parallel.ForEachAsync(attemptItems.Chunk(batches.Size), options, (batch, _) =>
                     RunOrSplitAsync(batches, batch, failedItems)
@@ -158,7 +161,9 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         Exception? fault = null;
         try
         {
-            await RunAsAttemptAsync(new(batches.Kind.Id, [key]), async () => fault = await RunAndCatchAsync(batches, [item]));
+            await RunAsAttemptAsync(new(batches.Kind.Id, [key]), async () =>
+                fault = await RunAndCatchAsync(batches, [item])
+            );
         }
         finally
         {

@@ -85,7 +85,15 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
             await WriteAsync(
                 from key in attempt.Keys.Distinct()
                 let before = known.GetValueOrDefault(key, Setbacks.None)
-                select BuildSaveCall(attempt.Kind, key, before with { Crashes = before.Crashes + 1, At = time.GetUtcNow() })
+                select BuildSaveCall(
+                    attempt.Kind,
+                    key,
+                    before with
+                    {
+                        Crashes = before.Crashes + 1,
+                        At = time.GetUtcNow(),
+                    }
+                )
             );
         }
     }

@@ -35,7 +35,9 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     private static readonly Statement Drop = new(
         $"update webhook_outbox set state = 'dropped' where {ByMessageId} and {Undelivered}"
     );
-    private static readonly Statement Deliver = new($"update webhook_outbox set state = 'delivered' where {ByMessageId}");
+    private static readonly Statement Deliver = new(
+        $"update webhook_outbox set state = 'delivered' where {ByMessageId}"
+    );
     private static readonly Statement RecordFailure = new(
         $"update webhook_outbox set state = $3:text, last_answer = $4:text, due_at = $5:long where {ByMessageId} and state = 'queued'"
     );
@@ -74,7 +76,12 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 
     /// <summary>Returns the outbox calls to write in the same commit as an entry.</summary>
     /// <param name="undoneFrom">the first entry that this one undoes</param>
-    internal static IEnumerable<Call> BuildCallsForEntry(CaseId @case, CaseEntry entry, int? undoneFrom, Instant realNow)
+    internal static IEnumerable<Call> BuildCallsForEntry(
+        CaseId @case,
+        CaseEntry entry,
+        int? undoneFrom,
+        Instant realNow
+    )
     {
         if (undoneFrom is { } first)
             yield return DropUndone.With(@case, first);

@@ -151,7 +151,8 @@ public sealed class SigningStore(IDatabase database)
     public static Call BuildLinkCall(WorkItemKey work, string request, string digest) =>
         PutItem.With(work.Case, work.Item, request, digest);
 
-    public Call BuildAnswerCall(SigningRequest answered) => SetAnswer.With(answered.Id, answered.State, ContentOf(answered));
+    public Call BuildAnswerCall(SigningRequest answered) =>
+        SetAnswer.With(answered.Id, answered.State, ContentOf(answered));
 
     private string ContentOf(SigningRequest request) =>
         database.Cipher.Encrypt(JsonSerializer.Serialize(request.Draft, CaseJson.Options));

@@ -96,7 +96,9 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
     {
         var maxMembers = 2 * added.Count;
         var members = new List<PersonId>();
-        await read([new(MembersWithin.With(path, UnitPaths.EndOf(path), maxMembers + 1), row => members.Add(row.Person(0)))]);
+        await read([
+            new(MembersWithin.With(path, UnitPaths.EndOf(path), maxMembers + 1), row => members.Add(row.Person(0))),
+        ]);
         if (members.Count > maxMembers)
             return false;
         await AddAsync(members);

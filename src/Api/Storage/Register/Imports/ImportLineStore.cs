@@ -57,7 +57,15 @@ public static class ImportLineStore
     public static async Task<ImportLine?> FindAsync(IDatabase database, int import, string place)
     {
         var separator = place.LastIndexOf('!');
-        if (separator < 0 || !int.TryParse(place[(separator + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var rowNumber))
+        if (
+            separator < 0
+            || !int.TryParse(
+                place[(separator + 1)..],
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var rowNumber
+            )
+        )
             return null;
         return (await database.ListAsync(AtPlace.With(import, place[..separator], rowNumber), Read)).FirstOrDefault();
     }

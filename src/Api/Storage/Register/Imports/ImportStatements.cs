@@ -128,5 +128,7 @@ internal static class ImportStatements
     public static readonly Statement AnnulCards = new(
         "update records set state = 'annulled' where cause = $2:text and person in (select person from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and not kept)"
     );
-    public static readonly Statement ReadAuditEntryTime = new("select at from administration_acts where number = $1:int");
+    public static readonly Statement ReadAuditEntryTime = new(
+        "select at from administration_acts where number = $1:int"
+    );
 }

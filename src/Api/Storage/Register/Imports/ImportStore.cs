@@ -277,7 +277,9 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     /// <summary>How many new members a list brings to each cell.</summary>
     public async Task<Dictionary<OrganisationId, int>> NewMembersAsync(int number) =>
-        (await database.ListAsync(CountNewMembers.With(number), row => (row.Organisation(0), (int)row.Long(1)))).ToDictionary();
+        (
+            await database.ListAsync(CountNewMembers.With(number), row => (row.Organisation(0), (int)row.Long(1)))
+        ).ToDictionary();
 
     /// <summary>Drops the uploaded file; the import stays.</summary>
     public Task DropFileAsync(int number, string file, CancellationToken cancel) =>
@@ -285,7 +287,12 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     /// <summary>Records that an import is confirmed, with its lines as the transaction has left them.</summary>
     /// <param name="act">the entry of the audit log</param>
-    public static async Task<Call> BuildConfirmCallAsync(ITransaction transaction, int number, int act, ImportOutcome outcome)
+    public static async Task<Call> BuildConfirmCallAsync(
+        ITransaction transaction,
+        int number,
+        int act,
+        ImportOutcome outcome
+    )
     {
         var lines = await transaction.ListAsync(CountLines.With(number), row => (row.Text(0), (int)row.Long(1)));
         return ImportStatements.Confirm.With(

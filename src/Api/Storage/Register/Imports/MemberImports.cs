@@ -69,7 +69,14 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var moved = new HashSet<PersonId>();
         await foreach (var (row, found) in ChangesAsync(transaction, import))
         {
-            var rows = FollowedHistory.ApplyFrom(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
+            var rows = FollowedHistory.ApplyFrom(
+                found.History,
+                found.Known.Record,
+                row.Record,
+                import.AsOf,
+                now,
+                cause
+            );
             await transaction.WriteAsync([
                 .. RegisterRows.BuildCalls(found.History, rows, directory, now),
                 .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
@@ -109,8 +116,9 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var now = clock.Now;
         var cause = RegisterRows.CauseOf(act);
         var importCause = RegisterRows.CauseOf(import.ConfirmedAct!.Value);
-        var confirmedAt = await transaction.OneAsync(ImportStatements.ReadAuditEntryTime.With(import.ConfirmedAct), row =>
-            row.Instant(0)
+        var confirmedAt = await transaction.OneAsync(
+            ImportStatements.ReadAuditEntryTime.With(import.ConfirmedAct),
+            row => row.Instant(0)
         );
         await transaction.WriteAsync([
             ImportStatements.KeepPeople.With(import.Number, confirmedAt, import.ConfirmedAct, importCause),
@@ -149,7 +157,9 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         }
         await transaction.WriteAsync([ImportStatements.AnnulCards.With(import.Number, importCause)]);
         await UpdateCardNumbersAsync(transaction, import, HeldNumbers.BuildRestoredRecordCalls);
-        var keptNames = await transaction.ListAsync(ImportStatements.ReadKeptNames.With(import.Number), row => row.Text(0));
+        var keptNames = await transaction.ListAsync(ImportStatements.ReadKeptNames.With(import.Number), row =>
+            row.Text(0)
+        );
         await NewAddresses.UpdateOutboxAsync(transaction, clock);
         // the reference data caches the groups of namesakes, which this list may have changed
         await transaction.WriteAsync([Rules.ReferenceDataCache.BuildInvalidateCall()]);
@@ -221,7 +231,9 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
             await transaction.WriteAsync([ImportStatements.EndHistories.With(import.Number, now, cause, importCause)]);
             return;
         }
-        var people = await transaction.ListAsync(ImportStatements.ReadPeopleToRemove.With(import.Number), row => row.Person(0));
+        var people = await transaction.ListAsync(ImportStatements.ReadPeopleToRemove.With(import.Number), row =>
+            row.Person(0)
+        );
         foreach (var block in people.Chunk(BlockSize))
         {
             var rows = new List<MemberRow>();
@@ -284,7 +296,11 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         var dissolvedCells = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
         var affectedRows = await transaction.WriteAsync([
             .. conflicts.Select(pair =>
-                ImportStatements.MarkConflict.With(import.Number, pair.Key, Concealed.Text(ImportJson.Write(pair.Value)))
+                ImportStatements.MarkConflict.With(
+                    import.Number,
+                    pair.Key,
+                    Concealed.Text(ImportJson.Write(pair.Value))
+                )
             ),
             .. dissolvedCells.Select(cell =>
                 ImportStatements.MarkCellConflict.With(import.Number, cell, Concealed.Text(ImportJson.Write(CellGone)))
@@ -318,7 +334,13 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                     ?? RefusalOfCard(row, cardHolders);
                 if (remarks is not null)
                 {
-                    calls.Add(ImportStatements.MarkConflict.With(import.Number, row.Number, Concealed.Text(ImportJson.Write(remarks))));
+                    calls.Add(
+                        ImportStatements.MarkConflict.With(
+                            import.Number,
+                            row.Number,
+                            Concealed.Text(ImportJson.Write(remarks))
+                        )
+                    );
                     conflicts++;
                 }
                 else if (row.IsNew)
@@ -368,7 +390,9 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         Func<IReadOnlyCollection<PersonId>, IEnumerable<Call>> buildCalls
     )
     {
-        var holders = await transaction.ListAsync(ImportStatements.ReadCardHolders.With(import.Number), row => row.Person(0));
+        var holders = await transaction.ListAsync(ImportStatements.ReadCardHolders.With(import.Number), row =>
+            row.Person(0)
+        );
         foreach (var block in holders.Chunk(ManyStatement.MaxKeys))
             await transaction.WriteAsync([.. buildCalls(block)]);
     }

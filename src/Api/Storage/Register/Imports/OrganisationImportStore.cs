@@ -58,7 +58,12 @@ public static class OrganisationImportStore
             )
         );
         // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
-        var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).MatchAll();
+        var matched = new OrganisationMatching(
+            [.. rows.Select(row => row.Line)],
+            directory,
+            import.AsOf,
+            now
+        ).MatchAll();
         var hasConflict = rows.Zip(matched)
             .Select(pair =>
                 pair.Second.State.Id() != pair.First.State
@@ -74,7 +79,11 @@ public static class OrganisationImportStore
             {
                 var remarks = new LineRemarks([], matched[index].Reason ?? ChangedSincePreview);
                 calls.Add(
-                    ImportStatements.MarkConflict.With(import.Number, rows[index].Number, Concealed.Text(ImportJson.Write(remarks)))
+                    ImportStatements.MarkConflict.With(
+                        import.Number,
+                        rows[index].Number,
+                        Concealed.Text(ImportJson.Write(remarks))
+                    )
                 );
             }
             else if (matched[index] is { State: RowState.New or RowState.Changed, Organisation: { } organisation })
@@ -84,7 +93,9 @@ public static class OrganisationImportStore
                         import.Number,
                         rows[index].Number,
                         organisation.Id,
-                        Concealed.Text(after.TryGetValue(organisation.Id, out var previous) ? ImportJson.Write(previous) : null)
+                        Concealed.Text(
+                            after.TryGetValue(organisation.Id, out var previous) ? ImportJson.Write(previous) : null
+                        )
                     )
                 );
                 calls.AddRange(OrganisationRows.BuildCalls(organisation));
@@ -93,7 +104,10 @@ public static class OrganisationImportStore
         }
         var written = hasConflict.Zip(rows).Count(pair => !pair.First && pair.Second.State is ("new" or "changed"));
         await transaction.WriteAsync(calls);
-        return new(new(written, hasConflict.Count(isConflict => isConflict), []), WithOrganisations(directory, after.Values));
+        return new(
+            new(written, hasConflict.Count(isConflict => isConflict), []),
+            WithOrganisations(directory, after.Values)
+        );
     }
 
     /// <summary>A line also conflicts if its parent is new and cannot be written.</summary>
@@ -175,6 +189,8 @@ public static class OrganisationImportStore
             Code = $"{organisation.Code} (đợt {import.Number})",
         };
 
-    private static OrganisationDirectory WithOrganisations(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
-        new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
+    private static OrganisationDirectory WithOrganisations(
+        OrganisationDirectory directory,
+        IEnumerable<Organisation> all
+    ) => new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
 }

@@ -259,7 +259,8 @@ public sealed class DigestStore(IDatabase database)
             var (isWork, repeatDays) = ScheduleOf(summary.DefinitionVersion, stepOrSpan, due);
             if (!isWork || !referenceData.InUse.IsInUse(row.Text(17), summary.Organisation, today))
                 return;
-            var isRestricted = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
+            var isRestricted =
+                ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
             Found.Add(
                 new OpenItem(
                     new DigestItem(

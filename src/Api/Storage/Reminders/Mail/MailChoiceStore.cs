@@ -34,7 +34,8 @@ public sealed class MailChoiceStore(IDatabase database)
     public async Task<MailChoice> GetAsync(PersonId person) =>
         (await database.ListAsync(ReadOne.With(person), Read)).SingleOrDefault(MailChoice.Default);
 
-    internal static Call BuildSetCall(PersonId person, MailChoice choice) => Put.With(person, choice.Rhythm, choice.Phone);
+    internal static Call BuildSetCall(PersonId person, MailChoice choice) =>
+        Put.With(person, choice.Rhythm, choice.Phone);
 
     private static MailChoice Read(Row row) => new(row.Enum<MailRhythm>(0), row.TextOrNull(1));
 }

@@ -25,5 +25,6 @@ public sealed class MailServerStore(SettingStore settings)
 
     public Task SaveAsync(MailServerState state) => settings.SetAsync(Setting, JsonSerializer.Serialize(state));
 
-    public static Call BuildSaveCall(MailServerState state) => SettingStore.BuildSetCall(Setting, JsonSerializer.Serialize(state));
+    public static Call BuildSaveCall(MailServerState state) =>
+        SettingStore.BuildSetCall(Setting, JsonSerializer.Serialize(state));
 }

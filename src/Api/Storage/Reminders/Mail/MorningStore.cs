@@ -44,7 +44,8 @@ public sealed class MorningStore(
         """;
 
     // work that the calendar opened for a period and that nobody has touched yet
-    private const string IsUntouchedRecurring = $"(c.period is not null and w.opened_at = c.opened_at and not {WasGained})";
+    private const string IsUntouchedRecurring =
+        $"(c.period is not null and w.opened_at = c.opened_at and not {WasGained})";
     private const string FromAssignedWork =
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 

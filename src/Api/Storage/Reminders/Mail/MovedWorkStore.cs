@@ -71,7 +71,9 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
         IEnumerable<PersonId> lostBy
     )
     {
-        return gainedBy.Select(person => CallFor(person, had: false)).Concat(lostBy.Select(person => CallFor(person, had: true)));
+        return gainedBy
+            .Select(person => CallFor(person, had: false))
+            .Concat(lostBy.Select(person => CallFor(person, had: true)));
 
         Call CallFor(PersonId person, bool had) =>
             person == entry.Person

@@ -239,8 +239,14 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
     /// <summary>
     /// Returns the call that queues an email about no case, for the commit of the action that causes it.
     /// </summary>
-    public Call BuildQueueCall(string key, string kind, PersonId person, string name, MailModel content, Instant queuedAt) =>
-        Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(content), queuedAt, Now);
+    public Call BuildQueueCall(
+        string key,
+        string kind,
+        PersonId person,
+        string name,
+        MailModel content,
+        Instant queuedAt
+    ) => Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(content), queuedAt, Now);
 
     /// <summary>Queues an email that no step causes (a digest). The same key is queued only once.</summary>
     /// <returns>false when it was queued before</returns>

@@ -7,5 +7,6 @@ internal static class ReportedChecks
 {
     public const string Setting = "bad-checks";
 
-    public static Call BuildSaveCall(IEnumerable<string> checks) => SettingStore.BuildSetCall(Setting, string.Join(' ', checks));
+    public static Call BuildSaveCall(IEnumerable<string> checks) =>
+        SettingStore.BuildSetCall(Setting, string.Join(' ', checks));
 }

@@ -23,7 +23,9 @@ public sealed class DueWorkStore(IDatabase database)
         $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2:text and c.status in ('running', 'suspended'))";
 
     // for a period, other open cases do not matter; $2 is kept so that all these statements have the same parameters
-    private static readonly Statement ReadEverybody = new($"{Everybody} and $2:text = '' order by p.id limit {PageSize}");
+    private static readonly Statement ReadEverybody = new(
+        $"{Everybody} and $2:text = '' order by p.id limit {PageSize}"
+    );
 
     private static readonly Statement ReadEverybodyInState = new(
         $"{Everybody} and $2:text = '' and p.state = $4:text order by p.id limit {PageSize}"

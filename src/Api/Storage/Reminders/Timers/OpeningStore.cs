@@ -41,7 +41,11 @@ public sealed class OpeningStore(IDatabase database)
                 var person = row.RevealedPersonOrNull(1)?.Value;
                 if (!subjectsAreOrganisations && person is not null)
                     subjects.Add(person.Value);
-                else if (subjectsAreOrganisations && person is null && UnitPaths.LastOrNull(row.Text(0)) is { } organisation)
+                else if (
+                    subjectsAreOrganisations
+                    && person is null
+                    && UnitPaths.LastOrNull(row.Text(0)) is { } organisation
+                )
                     subjects.Add(organisation.Value);
             }));
         return subjects;

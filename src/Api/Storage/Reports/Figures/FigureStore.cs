@@ -148,7 +148,10 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
                 );
         if (months.Length == 0 || regular.Length == 0)
             return new(FigureNumber.Unknown);
-        await database.ReadAsync(cancel, [.. FindPeriodsWithCases(regular, months), .. FindPeriodsWithCases(thematic, quarters)]);
+        await database.ReadAsync(
+            cancel,
+            [.. FindPeriodsWithCases(regular, months), .. FindPeriodsWithCases(thematic, quarters)]
+        );
         // a period without any case is from before the program was introduced
         Period[] pastMonths = [.. months.Where(month => periodsWithCases.Contains(month.Id) && IsOver(month))],
             pastQuarters = [.. quarters.Where(quarter => periodsWithCases.Contains(quarter.Id) && IsOver(quarter))];

@@ -118,7 +118,8 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         CancellationToken cancel
     )
     {
-        var hasFewLateDeadlines = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
+        var hasFewLateDeadlines =
+            database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
         var read = hasFewLateDeadlines ? FromFewLate : await LateWithin.StatementAsync(database, path, today);
         return await ReadAsync([read.With(today, path, UnitPaths.EndOf(path))], today, allowsCatchUp: true, cancel);
     }
@@ -149,7 +150,8 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
             return false;
         var current = referenceData.Current;
         var catchUpTime = current.Rules.GetValue(CatchUpRule, today, current.Province).Duration.Duration;
-        return today <= DeadlineArithmetic.Due(arrivedOn, catchUpTime, current.CalendarOf(item.Case.Organisation, today));
+        return today
+            <= DeadlineArithmetic.Due(arrivedOn, catchUpTime, current.CalendarOf(item.Case.Organisation, today));
     }
 
     /// <param name="allowsCatchUp">leaves out the assignees who have just received work that was already late</param>

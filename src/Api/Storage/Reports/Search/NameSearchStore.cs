@@ -29,7 +29,9 @@ public sealed class NameSearchStore(IDatabase database)
         if (exact.Count > 0)
             return exact;
         var prefixMatches = await WithWordsAsync(areWhole: false);
-        var areWhole = prefixMatches.All(member => !name.Split(' ').Except(TextFolding.Fold(member.Name).Split(' ')).Any());
+        var areWhole = prefixMatches.All(member =>
+            !name.Split(' ').Except(TextFolding.Fold(member.Name).Split(' ')).Any()
+        );
         if (prefixMatches.Count < maxResults || areWhole)
             return prefixMatches;
         var wholeWordMatches = await WithWordsAsync(areWhole: true);

@@ -57,7 +57,9 @@ internal static class SearchIndex
 
     /// <summary>What waits for the indexer. Null if the backlog is large.</summary>
     public static async Task<IndexKey[]?> FewWaitingAsync(IDatabase database) =>
-        await SearchQueue.FirstBlockAsync(database) is { Count: < SearchQueue.BlockSize } waiting ? [.. waiting.Values] : null;
+        await SearchQueue.FirstBlockAsync(database) is { Count: < SearchQueue.BlockSize } waiting
+            ? [.. waiting.Values]
+            : null;
 
     /// <summary>
     /// The hits, and whatever waits for the indexer. The caller compares their words, so a new name is found at once.
@@ -85,7 +87,10 @@ internal static class SearchIndex
         object?[] filters = [organisations, query.From, query.To, maxResults];
 
         if (database is SqliteStore)
-            return await database.ListAsync(InSqlite.With([BuildMatchExpression(" AND ", " OR "), .. filters]), IndexKey.Read);
+            return await database.ListAsync(
+                InSqlite.With([BuildMatchExpression(" AND ", " OR "), .. filters]),
+                IndexKey.Read
+            );
 
         // GIN has no order, so it would read every row of a common word. So the newest rows are scanned first: they
         // have enough matches for such a word.
@@ -102,7 +107,10 @@ internal static class SearchIndex
             if (expectedInMostRows < maxResults)
                 break;
         }
-        return await database.ListAsync(InPostgres.With([BuildMatchExpression(" & ", " | "), .. filters]), IndexKey.Read);
+        return await database.ListAsync(
+            InPostgres.With([BuildMatchExpression(" & ", " | "), .. filters]),
+            IndexKey.Read
+        );
 
         string BuildMatchExpression(string and, string or) =>
             string.Join(and, places.Length == 0 ? words : words.Append($"({string.Join(or, places)})"));

@@ -66,7 +66,10 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
                 .. ReadOfCases.BuildQueries(cases, row => stored.Add(IndexRow.Read(row))),
             ]
         );
-        await database.WriteAsync([.. BuildReplaceCalls(stored, wanted), .. SearchQueue.BuildRemoveCalls(waiting.Keys)], cancel);
+        await database.WriteAsync(
+            [.. BuildReplaceCalls(stored, wanted), .. SearchQueue.BuildRemoveCalls(waiting.Keys)],
+            cancel
+        );
         return waiting.Count == SearchQueue.BlockSize;
     }
 
@@ -80,7 +83,9 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
         var removing = stored
             .Except(unchanged.Select(pair => pair.Row))
             .Select(row => Remove.With((int)row.Head.Kind, row.Id));
-        var adding = wanted.Except(unchanged.Select(pair => pair.Text)).Select(text => text.BuildInsertCall(database.Cipher));
+        var adding = wanted
+            .Except(unchanged.Select(pair => pair.Text))
+            .Select(text => text.BuildInsertCall(database.Cipher));
         return removing.Concat(JoinedCalls.Join(adding));
     }
 

@@ -58,14 +58,20 @@ internal sealed class RecordRow
 
     internal static void ConfigureComputedColumns(EntityTypeBuilder<RecordRow> builder, bool isPostgres)
     {
-        string JsonValueSql(string value) => isPostgres ? $"data::json ->> '{value}'" : $"json_extract(data, '$.{value}')";
+        string JsonValueSql(string value) =>
+            isPostgres ? $"data::json ->> '{value}'" : $"json_extract(data, '$.{value}')";
         // PostgreSQL stores computed columns; SQLite computes them on each read
         builder.Property(row => row.Number).HasComputedColumnSql($"({JsonValueSql("number")})", isPostgres);
         builder
             .Property(row => row.Year)
-            .HasComputedColumnSql(isPostgres ? $"({JsonValueSql("year")})::numeric::integer" : JsonValueSql("year"), isPostgres);
+            .HasComputedColumnSql(
+                isPostgres ? $"({JsonValueSql("year")})::numeric::integer" : JsonValueSql("year"),
+                isPostgres
+            );
         builder.Property(row => row.Object).HasComputedColumnSql($"({JsonValueSql("object")})", isPostgres);
-        builder.Property(row => row.Grade).HasComputedColumnSql($"coalesce({JsonValueSql("grade")}, {JsonValueSql("notRated")})", isPostgres);
+        builder
+            .Property(row => row.Grade)
+            .HasComputedColumnSql($"coalesce({JsonValueSql("grade")}, {JsonValueSql("notRated")})", isPostgres);
     }
 
     internal sealed class Table : IEntityTypeConfiguration<RecordRow>

@@ -9,7 +9,8 @@ internal sealed class ChoiceFieldKind : FieldKind
     public override string Print(Field field, JsonElement value, IFieldNames names) => names.Option(Plain(value));
 
     internal override JsonNode? Convert(SentValue sent) =>
-        FieldConversion.Clean(sent.Json, keepLineBreaks: false) ?? sent.Refuse("cần chọn một mục.", "choose one option.");
+        FieldConversion.Clean(sent.Json, keepLineBreaks: false)
+        ?? sent.Refuse("cần chọn một mục.", "choose one option.");
 
     internal override void Check(JsonNode value, CheckedField input) => input.CheckOptions([value.GetValue<string>()]);
 

@@ -34,7 +34,8 @@ internal sealed partial class MailChecks(Office office, TrackedCases cases)
 
     private Instant Morning => Instant.StartOf(office.Today) + TimeSpan.FromHours(7.75);
 
-    private DateOnly NextBriefDay => Weeks.FirstWorkingDayFromNextWeek(office.Today, office.Reference.Calendars.Province.IsWorkingDay);
+    private DateOnly NextBriefDay =>
+        Weeks.FirstWorkingDayFromNextWeek(office.Today, office.Reference.Calendars.Province.IsWorkingDay);
 
     public void Note(CaseChange change) =>
         promises.AddRange(

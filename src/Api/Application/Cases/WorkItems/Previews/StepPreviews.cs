@@ -155,7 +155,11 @@ public sealed class StepPreviews(
         return previewed;
     }
 
-    private async Task<PreviewedStep?> PreviewAcceptedAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
+    private async Task<PreviewedStep?> PreviewAcceptedAsync(
+        FoundWorkItem open,
+        Accepted accepted,
+        ViewContext context
+    ) =>
         await EventsWithConfirmationAsync([accepted]) is [{ } events]
             ? PreviewAfterEvents(open.Case, open.Item, events, isSketch: false, context)
             : null;

@@ -171,7 +171,10 @@ public static class RowImport
                 $"Dòng {unknown} của tệp: “{key.Label}” để trống hoặc không có trong danh sách.",
                 $"{Plural.Word(unmatched.Length, "Row")} {unknown} of the file: “{key.Label}” is empty, or is not on the list."
             );
-        if (FormatRowNumbers(inFile.Where(same => same.Count() > 1).SelectMany(same => same)) is { Length: > 0 } repeated)
+        if (
+            FormatRowNumbers(inFile.Where(same => same.Count() > 1).SelectMany(same => same)) is
+            { Length: > 0 } repeated
+        )
             return new(
                 $"Dòng {repeated} của tệp: trùng “{key.Label}”.",
                 $"Rows {repeated} of the file: “{key.Label}” is repeated."

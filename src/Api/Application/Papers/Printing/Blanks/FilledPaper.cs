@@ -167,7 +167,9 @@ internal sealed class FilledPaper
         // the register has no native place, so a step may have a field for it
         if (id == $"{BlankIds.Prefix}subject.{PaperField.NativePlace}")
             return PaperField.NativePlace;
-        return id.StartsWith(TypedTexts.StepPrefix, StringComparison.Ordinal) ? id[TypedTexts.StepPrefix.Length..] : null;
+        return id.StartsWith(TypedTexts.StepPrefix, StringComparison.Ordinal)
+            ? id[TypedTexts.StepPrefix.Length..]
+            : null;
     }
 
     private static string Encoded(string words) =>

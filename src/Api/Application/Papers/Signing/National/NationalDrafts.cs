@@ -46,7 +46,13 @@ public sealed class NationalDrafts(
         if (draft.IsRefused)
             return draft.Refusal;
 
-        var rows = await BuildRequestCallsAsync(viewer, draft.Value, ApprovalState.HandedOut, viewer.Person, file: null);
+        var rows = await BuildRequestCallsAsync(
+            viewer,
+            draft.Value,
+            ApprovalState.HandedOut,
+            viewer.Person,
+            file: null
+        );
         await database.WriteAsync([.. rows, SignedFileStore.BuildDropWaitingCall(draft.Value.First.Work)]);
         return null;
     }

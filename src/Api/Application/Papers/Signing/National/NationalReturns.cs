@@ -153,7 +153,10 @@ public sealed class NationalReturns(
         );
         var batch = new ManyCommands(
             [.. commands],
-            [SignedFileStore.BuildDropWaitingCall(request.Work), files.BuildStoreAsOriginalCall(draft, file, comparison)]
+            [
+                SignedFileStore.BuildDropWaitingCall(request.Work),
+                files.BuildStoreAsOriginalCall(draft, file, comparison),
+            ]
         );
         return runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }

@@ -12,7 +12,10 @@ internal static class EarlierKinds
     private const int MaxCount = 999;
     private const int EarliestYear = 1900;
 
-    private static readonly Field YearField = CountField(EarlierKind.Year, new("Năm", "Year")) with { Min = EarliestYear };
+    private static readonly Field YearField = CountField(EarlierKind.Year, new("Năm", "Year")) with
+    {
+        Min = EarliestYear,
+    };
 
     private static readonly Field[] DecisionFields =
     [

@@ -68,7 +68,12 @@ public sealed class EarlierRecords(
 
     /// <summary>Stores the rows of a file so that they can be undone together.</summary>
     /// <param name="previewFingerprint">the fingerprint of the preview that the user has read</param>
-    public async Task<Refusal?> ImportAsync(Viewer by, EarlierKind kind, EarlierRow[] rows, string? previewFingerprint) =>
+    public async Task<Refusal?> ImportAsync(
+        Viewer by,
+        EarlierKind kind,
+        EarlierRow[] rows,
+        string? previewFingerprint
+    ) =>
         rows.Length is 0 or > MaxRows
             ? WrongCount
             : await WriteAsync(
@@ -136,9 +141,14 @@ public sealed class EarlierRecords(
         if (guard.Check(act, RequestFor(changes, guard)) is { } guardRefusal)
             return guardRefusal;
 
-        List<Call> calls = [.. changes.Select(entry => BuildAddCall(entry.Change, entry.Kind, act.IsFile ? number : null))];
+        List<Call> calls =
+        [
+            .. changes.Select(entry => BuildAddCall(entry.Change, entry.Kind, act.IsFile ? number : null)),
+        ];
         if (act.IsFile)
-            calls.Add(RecordImportStore.BuildAddCall(new(number, act.Edits[0].KindId, by.Person, clock.Now, changes.Count)));
+            calls.Add(
+                RecordImportStore.BuildAddCall(new(number, act.Edits[0].KindId, by.Person, clock.Now, changes.Count))
+            );
         if (act.Undoes is { } undone)
             calls.Add(RecordImportStore.BuildUndoCall(undone, changes.Count));
         var logged = changes.Select(entry => AuditEntryOf(entry.Change, entry.Kind));

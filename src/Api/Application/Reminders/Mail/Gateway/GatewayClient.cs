@@ -12,8 +12,7 @@ internal sealed record GatewayAnswer(MailVerdict Verdict, string Words, TimeSpan
 
 /// <summary>Posts one message, signed as Standard Webhooks says.</summary>
 [Singleton]
-public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks links, TimeProvider time)
-    : IDisposable
+public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks links, TimeProvider time) : IDisposable
 {
     internal static readonly TimeSpan MaxPause = TimeSpan.FromHours(1);
 

@@ -12,7 +12,12 @@ internal static class MimeMail
 {
     public static MimeMessage Build(MailMessage mail)
     {
-        var mime = new MimeMessage([ToMailboxAddress(mail.From)], mail.To.Select(ToMailboxAddress), OneLine(mail.Subject), BuildBody(mail))
+        var mime = new MimeMessage(
+            [ToMailboxAddress(mail.From)],
+            mail.To.Select(ToMailboxAddress),
+            OneLine(mail.Subject),
+            BuildBody(mail)
+        )
         {
             Date = mail.Date.InVietnam,
             MessageId = mail.MessageId,

@@ -67,7 +67,8 @@ public sealed class FormQueries(
             locked?.At.InVietnam,
             locked is null ? null : context.NameOf(locked.By),
             [
-                .. report.Below(unit)
+                .. report
+                    .Below(unit)
                     .Select(organisation => new ReportingUnitView(
                         context.Organisation(organisation),
                         report.IsLocked(organisation),
@@ -135,7 +136,9 @@ public sealed class FormQueries(
                 DisplayValue(row, number),
                 DisplayValue(row, numberBefore),
                 row.IsMean || row.Figure is null ? null : PercentOfYearBefore(number, numberBefore),
-                row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? report.ChangeSinceLocking(unit, figure) : null,
+                row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true }
+                    ? report.ChangeSinceLocking(unit, figure)
+                    : null,
                 row.Figure is { } typed ? report.FindManualEntry(unit, typed)?.Source : null
             )
             {
@@ -152,7 +155,8 @@ public sealed class FormQueries(
         && !book.IsLocked(unit)
         && (
             !book.Register.Count(unit).GetValueOrDefault(figure).IsKnown
-            || MovementForm.IsPartOfBalance(figure) && !book.Register.Count(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
+            || MovementForm.IsPartOfBalance(figure)
+                && !book.Register.Count(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
         );
 
     private static decimal? DisplayValue(FormRow row, FigureNumber number) =>

@@ -67,7 +67,9 @@ public sealed class LockCommands(
             var decision = FigureLocking.Decide(report, unit, forThoseBelow, clock.Today);
             if (decision.Refusal is not null)
             {
-                var isRepeat = await IsRepeatedRequestAsync(idempotency, queries => database.ReadAsync(default, queries));
+                var isRepeat = await IsRepeatedRequestAsync(idempotency, queries =>
+                    database.ReadAsync(default, queries)
+                );
                 return isRepeat ? 0 : decision.Refusal;
             }
             if (await WriteAsync(viewer, unit, period, report, decision, idempotency) is { } written)
@@ -151,7 +153,11 @@ public sealed class LockCommands(
                     return null;
                 var tree = report.Register.Tree;
                 var lowerUnitCount = decision.Units.Length - 1;
-                var names = decision.Units.Take(lowerUnitCount).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
+                var names = decision
+                    .Units.Take(lowerUnitCount)
+                    .Take(10)
+                    .Select(entry => tree.NameOf(entry.Unit))
+                    .ToArray();
                 var detail =
                     lowerUnitCount == 0
                         ? null

@@ -91,7 +91,11 @@ internal sealed class LapsedDuties(
             UnitFigure.Lapsed,
             new($"Bỏ lỡ “{duty.Vi}” {period.Vi}", $"“{duty.En}” missed for {period.En}"),
             new(organisations.Length),
-            Addresses.WithQuery($"/figures/list/{UnitFigure.Lapsed}", ("unit", $"{unit}"), ("duty", KeyOf(periodLapses[0])))
+            Addresses.WithQuery(
+                $"/figures/list/{UnitFigure.Lapsed}",
+                ("unit", $"{unit}"),
+                ("duty", KeyOf(periodLapses[0]))
+            )
         );
         return new(figure, organisations, periodLapses.Min(lapse => lapse.On));
     }

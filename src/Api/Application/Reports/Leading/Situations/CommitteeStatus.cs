@@ -51,7 +51,11 @@ internal sealed class CommitteeStatus
             Late.IsReportedElsewhere(Heat.IsInNews) ? null : Late.News(Heat.IsInNews),
             Campaign?.News(Heat.IsInNews),
         ];
-        return [.. statutory.OfType<NewsLine>(), .. otherNews.OfType<NewsLine>().OrderByDescending(line => line.Signal)];
+        return
+        [
+            .. statutory.OfType<NewsLine>(),
+            .. otherNews.OfType<NewsLine>().OrderByDescending(line => line.Signal),
+        ];
     }
 
     public SituationView View(PersonId reader) => new(News(reader), FollowUpTally, Heat.Weakest(), Heat.Tiles());

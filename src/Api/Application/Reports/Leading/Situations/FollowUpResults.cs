@@ -141,7 +141,9 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     private Result ResultOf(IEnumerable<FollowedUpTask> personTasks)
     {
         var latest = personTasks.First();
-        var promise = personTasks.FirstOrDefault(task => task is { IsOpen: true, Urging.PromisedDay: not null })?.Urging;
+        var promise = personTasks
+            .FirstOrDefault(task => task is { IsOpen: true, Urging.PromisedDay: not null })
+            ?.Urging;
         var state = latest switch
         {
             { IsOpen: false } => State.Ended,

@@ -30,7 +30,9 @@ internal sealed partial class HeatMap
 
     private OrganisationId[] UnitsInNews =>
         field ??= [
-            .. WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MaxUnitsInNews).Select(unit => unit.Id),
+            .. WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch))
+                .Take(MaxUnitsInNews)
+                .Select(unit => unit.Id),
         ];
 
     public TileView[] Tiles() =>

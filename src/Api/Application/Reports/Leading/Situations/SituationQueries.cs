@@ -98,7 +98,11 @@ public sealed class SituationQueries(
     {
         var tree = context.Organisations;
         var since = context.Today.AddDays(-thresholds.FollowUpDays);
-        var taskFollowUps = await followUpStore.WithinAsync(tree.PathPrefixAt(unit, context.Today), since, context.Today);
+        var taskFollowUps = await followUpStore.WithinAsync(
+            tree.PathPrefixAt(unit, context.Today),
+            since,
+            context.Today
+        );
         var figureFollowUps =
             from sent in await followUpStore.ListForFiguresAsync(since)
             let place = new OrganisationId(sent.Urging.Figures[0].Unit)

@@ -16,7 +16,12 @@ internal static class StatutoryNews
             return null;
         var context = top.Context;
         var days = top.Late.DaysLate(oldest);
-        var task = DescribeTask(top.Late.StepName(oldest), top.Late.ProcedureName(oldest), oldest.Case.Organisation, context);
+        var task = DescribeTask(
+            top.Late.StepName(oldest),
+            top.Late.ProcedureName(oldest),
+            oldest.Case.Organisation,
+            context
+        );
         var detail = context.Say(
             $"{task} quá {days} ngày làm việc",
             $"{task} is {Plural.Format(days, "working day")} late"

@@ -30,7 +30,8 @@ public sealed class FigureFollowUps(
             && !choices.IsUnrestrictedKind(kind, context.Today)
         )
             return false;
-        return UnitIfLedByViewer(query, context) is not null && Leadership.CommitteeOf(viewer, context.Organisations) is not null;
+        return UnitIfLedByViewer(query, context) is not null
+            && Leadership.CommitteeOf(viewer, context.Organisations) is not null;
     }
 
     /// <summary>Null for a unit that the viewer does not lead.</summary>

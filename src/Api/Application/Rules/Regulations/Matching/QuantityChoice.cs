@@ -39,12 +39,16 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
             return null;
         var clauseText = text.Clauses[clause].Text;
         var positions = PositionsIn(clauseText, candidates);
-        var termPositions = Terms.SplitWithPositions(clauseText).ToLookup(term => term.Text, term => positions[term.Start]);
+        var termPositions = Terms
+            .SplitWithPositions(clauseText)
+            .ToLookup(term => term.Text, term => positions[term.Start]);
         var rivals = neighbours.Where(other => other != value && other.Quantity?.HasSameScale(value.Quantity!) == true);
         var sharedTerms = rivals.SelectMany(other => Terms.Split(other.Sentence)).ToHashSet();
         string[] terms = [.. Terms.Split(value.Sentence).Distinct().Where(termPositions.Contains)];
 
-        var statedInSentence = QuantityReader.Read(value.Sentence).Where(stated => stated.Quantity.IsEquivalentTo(value.Quantity!));
+        var statedInSentence = QuantityReader
+            .Read(value.Sentence)
+            .Where(stated => stated.Quantity.IsEquivalentTo(value.Quantity!));
         var bound = Math.Sign(statedInSentence.Sum(stated => BoundOf(stated, value.Sentence)));
 
         var ranked = candidates

@@ -97,7 +97,8 @@ public sealed partial class ClauseSplitter
     }
 
     /// <summary>The last numbered clause and those above it, from the bottom up.</summary>
-    private IEnumerable<OpenClause> OpenClauses() => NumberedClausesUpFrom(drafts.FindLastIndex(draft => draft.Marker is not null));
+    private IEnumerable<OpenClause> OpenClauses() =>
+        NumberedClausesUpFrom(drafts.FindLastIndex(draft => draft.Marker is not null));
 
     private IEnumerable<OpenClause> NumberedClausesUpFrom(int index)
     {

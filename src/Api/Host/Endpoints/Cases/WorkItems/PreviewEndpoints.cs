@@ -51,7 +51,8 @@ internal static class PreviewEndpoints
         if (!item.Mine)
             return caller.Refuse(item.State is "done" or "closed" ? Refusal.AlreadyDone : Refusal.NotYours);
 
-        var form = await commands.RequestFromDraftAsync(caller.Viewer, key) ?? CompleteRequest.WithInitialValues(item.Form);
+        var form = await commands.RequestFromDraftAsync(caller.Viewer, key)
+            ?? CompleteRequest.WithInitialValues(item.Form);
         var request = form with { Outcome = outcome ?? form.Outcome ?? item.UsualOutcome };
         var preview = await previews.PreviewAsync(caller.Viewer, key, request, caller.Language);
         var papers = preview.Papers.Select(paper => new PreviewedPaperView(

@@ -17,7 +17,9 @@ internal static class SittingEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Meetings");
         agenda.MapGet("", GetAgenda).Describe("GetAgenda", "List a sitting's agenda items and results");
-        agenda.MapGet("waiting", ListWaitingVotes).Describe("ListWaitingVotes", "List the votes you can add to the agenda");
+        agenda
+            .MapGet("waiting", ListWaitingVotes)
+            .Describe("ListWaitingVotes", "List the votes you can add to the agenda");
         agenda.MapPost("", Add).Describe("AddToAgenda", "Add votes to an agenda that has already been sent");
 
         var pack = routes

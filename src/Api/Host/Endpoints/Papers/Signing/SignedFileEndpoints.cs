@@ -80,7 +80,8 @@ internal static class SignedFileEndpoints
         Caller caller,
         SignedFiles files
     ) =>
-        CaseEndpoints.ParseId(id) is { } @case && await files.FindSignedAsync(caller.Viewer, @case, paper, file) is { } pdf
+        CaseEndpoints.ParseId(id) is { } @case
+        && await files.FindSignedAsync(caller.Viewer, @case, paper, file) is { } pdf
             ? PaperFiles.Download(caller.Http, pdf)
             : PaperFileEndpoints.NotFound(caller.Http);
 }

@@ -50,7 +50,11 @@ internal static class PostedItems
     }
 
     /// <summary>Returns an error for each item whose counts would be refused, at its path in the form.</summary>
-    public static FormErrors ErrorsOf(IEnumerable<SittingItemView> dryRunItems, SittingFormView sitting, Language language)
+    public static FormErrors ErrorsOf(
+        IEnumerable<SittingItemView> dryRunItems,
+        SittingFormView sitting,
+        Language language
+    )
     {
         var errors = FormErrors.None;
         foreach (var item in dryRunItems.Where(item => item is { Fate: ItemResult.Open, Note: not null }))
@@ -87,7 +91,9 @@ internal static class PostedItems
             ? []
             : JsonNode.Parse(PostedForm.ReadAt(vote.Fields, form, shownAt).GetRawText())!.AsObject();
         entry[SittingFields.Item] = key;
-        entry[ItemTreatments.Field] = Counts.Any(entry.ContainsKey) ? ItemTreatments.Separate : ItemTreatments.NotCalled;
+        entry[ItemTreatments.Field] = Counts.Any(entry.ContainsKey)
+            ? ItemTreatments.Separate
+            : ItemTreatments.NotCalled;
         return entry;
     }
 
@@ -99,7 +105,8 @@ internal static class PostedItems
     {
         var entry = JsonNode.Parse(PostedForm.ReadAt(item.Fields, form, PathOf(item.Item)).GetRawText())!;
         entry[SittingFields.Item] = item.Item.Id.ToString();
-        entry[ItemTreatments.Field] = form[FieldPath.Name(TreatmentPathOf(item.Item))].FirstOrDefault() ?? ItemTreatments.Separate;
+        entry[ItemTreatments.Field] = form[FieldPath.Name(TreatmentPathOf(item.Item))].FirstOrDefault()
+            ?? ItemTreatments.Separate;
         return entry;
     }
 }

@@ -335,7 +335,8 @@ public abstract class BulkCompletionPageBase : PortalPage
         foreach (var index in rows)
         {
             var row = Sheet.Rows[index];
-            var request = typed?.BuildCompletion(Sheet.LineOf(row), row) ?? await Commands.RequestFromDraftAsync(Viewer, row.Key);
+            var request = typed?.BuildCompletion(Sheet.LineOf(row), row)
+                ?? await Commands.RequestFromDraftAsync(Viewer, row.Key);
             if (request is not null && await Commands.CheckAsync(Viewer, row.Key, request) is { } refusal)
                 refusals[index] = refusal;
         }
@@ -351,7 +352,8 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>The errors that stop all rows: a list over its quota, a missing outcome, and a paper with open blanks.</summary>
     private async Task<FormErrors> ErrorsOfSheetAsync(SheetForm typed)
     {
-        var errors = Preview.OpenBlanks > 0 ? BlankFields.OpenBlanksError(Preview.OpenBlanks, Language) : FormErrors.None;
+        var errors =
+            Preview.OpenBlanks > 0 ? BlankFields.OpenBlanksError(Preview.OpenBlanks, Language) : FormErrors.None;
         var hasQuota = Sheet!.Rows.Any(row => row.Item?.Together?.Quota is not null);
         if (hasQuota && await CountQuotaAsync(typed.ApplyTypedValues()) is { Refuses: true, IsOver: true } over)
         {

@@ -91,7 +91,10 @@ internal sealed class SheetErrors
                 return new(path, Line: null, Name: null, sentence.In(language));
             if (!sheet.Own.Concat(line.More).Any(rowField => rowField.Id == field))
                 return MistakeInLine(PathOf(line), sentence);
-            return MistakeInLine(SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path), sentence);
+            return MistakeInLine(
+                SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path),
+                sentence
+            );
         }
 
         Mistake MistakeInLine(string path, Text sentence)

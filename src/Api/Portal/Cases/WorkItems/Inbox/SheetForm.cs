@@ -128,7 +128,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     {
         var typed = PostedForm.ReadAt(sheet.Own, form, line.Key.ToString());
         return sheet.Own.Any(field =>
-            line.Field(field.Id) is { } shownField && ToPlainText(typed.Property(field.Id)) != ToPlainText(shownField.Value)
+            line.Field(field.Id) is { } shownField
+            && ToPlainText(typed.Property(field.Id)) != ToPlainText(shownField.Value)
         );
 
         static string ToPlainText(JsonElement? value) => value is { } known ? FormJson.ToText(known) : "";

@@ -41,7 +41,10 @@ internal static class UsualRows
         select lacking.First();
 
     /// <summary>The inputs that give each empty choice the answer for all rows.</summary>
-    public static IEnumerable<(string Path, string Answer)> GetChoicesToFill(BulkCompletionView sheet, SheetForm typed) =>
+    public static IEnumerable<(string Path, string Answer)> GetChoicesToFill(
+        BulkCompletionView sheet,
+        SheetForm typed
+    ) =>
         from choice in RequiredChoices(sheet)
         let answer = typed.ValueForAllRows(choice.Field)
         where answer is not null && typed.ValueOf(choice.Line, choice.Field.Id) is null

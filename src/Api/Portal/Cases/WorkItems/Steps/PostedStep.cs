@@ -58,13 +58,22 @@ internal sealed record PostedStep(
     /// </summary>
     public static PostedStep ReadPassages(WorkItemView item, CompleteRequest? drafted, IFormCollection form)
     {
-        var baseRequest = drafted ?? CompleteRequest.WithInitialValues(new StepForm(item, Language.Vietnamese).Item.Form);
+        var baseRequest = drafted
+            ?? CompleteRequest.WithInitialValues(new StepForm(item, Language.Vietnamese).Item.Form);
         var dossier = item.Draft?.Dossier ?? ImmutableDictionary<string, TypedLine>.Empty;
         var version = baseRequest.Version ?? item.Version;
         var data = baseRequest.Data!.Value;
         foreach (var (field, words) in PostedPassages.ReadFilledFields(form, item.Form.Fields))
             data = FormEdits.Put(data, field, words);
-        return new(data, dossier, baseRequest.Outcome, baseRequest.ReturnTo, baseRequest.Comment, version, DraftVersionOf(form))
+        return new(
+            data,
+            dossier,
+            baseRequest.Outcome,
+            baseRequest.ReturnTo,
+            baseRequest.Comment,
+            version,
+            DraftVersionOf(form)
+        )
         {
             Passages = PostedPassages.Read(item.Passages, form),
         };

@@ -132,7 +132,12 @@ public abstract class StepPageBase : PortalPage
             SetChoices(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
         if (PostErrors.Any)
             Errors = PostErrors;
-        else if (Checked is not null && !IsPost && View.Mine && await Commands.RequestFromDraftAsync(Viewer, key) is { } drafted)
+        else if (
+            Checked is not null
+            && !IsPost
+            && View.Mine
+            && await Commands.RequestFromDraftAsync(Viewer, key) is { } drafted
+        )
             Errors =
                 Checked == OnlyRows
                     ? await ValidateRowsAsync(drafted)
@@ -233,11 +238,20 @@ public abstract class StepPageBase : PortalPage
                 return;
             case ["fill", var values]:
                 var firstFilled = FieldPath.Id(values.Split('=')[0]);
-                await SaveDraftAsync(typed with { Data = FormEdits.ApplyButton(data, act) }, $"{StepPageAddress}#{firstFilled}");
+                await SaveDraftAsync(
+                    typed with
+                    {
+                        Data = FormEdits.ApplyButton(data, act),
+                    },
+                    $"{StepPageAddress}#{firstFilled}"
+                );
                 return;
             case ["photo", _, ..]:
                 var paper = Uri.EscapeDataString(act["photo:".Length..]);
-                await SaveDraftAsync(typed, Addresses.WithQuery($"/cases/{item.Case.Id}/scans/{paper}", ("to", StepPageAddress)));
+                await SaveDraftAsync(
+                    typed,
+                    Addresses.WithQuery($"/cases/{item.Case.Id}/scans/{paper}", ("to", StepPageAddress))
+                );
                 return;
             case ["ask"]:
                 await SaveDraftAsync(typed, Addresses.WithQuery($"/cases/{item.Case.Id}/talk", ("step", $"{Key}")));
@@ -254,13 +268,20 @@ public abstract class StepPageBase : PortalPage
                 return;
             case ["record", var id]:
                 await Agenda.PrepareAsync(Viewer, item, id, data, Language);
-                await SaveDraftAsync(typed, item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : StepPageAddress);
+                await SaveDraftAsync(
+                    typed,
+                    item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : StepPageAddress
+                );
                 return;
             case ["example"]:
                 await FillInExampleAsync(typed);
                 return;
             case ["claim"]:
-                await RefuseOrFinishAsync(await Commands.ClaimAsync(Viewer, Key), typed, $"{StepPageAddress}?done=claim");
+                await RefuseOrFinishAsync(
+                    await Commands.ClaimAsync(Viewer, Key),
+                    typed,
+                    $"{StepPageAddress}?done=claim"
+                );
                 return;
             case ["release"]:
                 await RefuseOrFinishAsync(
