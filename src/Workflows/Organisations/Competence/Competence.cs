@@ -22,6 +22,8 @@ public sealed record Competence(
     string Basis
 )
 {
+    private const int NotNamed = -1;
+
     /// <summary>Every body that the row names, lowest first, each with its powers.</summary>
     public ImmutableArray<CompetentBody> Named { get; init; } = [];
 
@@ -68,70 +70,80 @@ public sealed record Competence(
     {
         if (!IsByGrade)
             return this;
-        var voterIndex = last is null
-            ? -1
-            : Array.FindIndex(Named.ToArray(), body =>
-                body.Organisation == last.Organisation && (last.Body is null || body.Body == last.Body)
-            );
+        var voterIndex = last is null ? NotNamed : IndexOfVoter(last);
+
         // The table may have changed since the ballot. No other body can issue and announce what this one has decided.
-        if (
-            last is { IsDecided: true, Grade: { } decidedGrade, Body: { } decidingBody }
-            && (voterIndex < 0 || !CanDecide(Named[voterIndex], decidedGrade))
-        )
-            return this with
-            {
-                Proposer = null,
-                ProposerBody = null,
-                ProposerRule = null,
-                Decider = last.Organisation,
-                DeciderBody = decidingBody,
-            };
-        // an organisation that took the case itself is asked first; a body that has voted is not asked again
-        var next = last is { Body: null } ? Math.Max(0, voterIndex) : voterIndex + 1;
-        // a case that has gone up does not come back to the cell, even if the row does not name the level that has it
-        if (last is not null && Named[0].Body == Bodies.CellMeeting)
-            next = Math.Max(next, 1);
-        int[] competentIndexes = [.. Enumerable.Range(0, Named.Length).Where(at => CanDecide(Named[at], last?.Grade))];
-        if (competentIndexes.Length == 0)
-            competentIndexes = [.. Enumerable.Range(0, Named.Length).Where(at => Named[at].DecidesAny)];
-        var decider =
-            last is { IsDecided: true }
-            && voterIndex >= 0
-            && (last.Grade is null ? Named[voterIndex].DecidesAny : CanDecide(Named[voterIndex], last.Grade))
-                ? voterIndex
-                : competentIndexes
-                    .Where(at => at >= next)
-                    .DefaultIfEmpty(competentIndexes.LastOrDefault(Named.Length - 1))
-                    .First();
-        var proposer = Named
-            .Take(decider)
-            .Skip(next)
-            .LastOrDefault(body =>
-                body.IsCommittee && (last?.Grade is not { } grade || body.May.PowerFor(grade) is not null)
-            );
-        return this with
+        if (last is { IsDecided: true, Grade: not null, Body: { } body } && !RemainsDecider(last, voterIndex))
+            return WithProposer(null) with { Decider = last.Organisation, DeciderBody = body };
+
+        var nextIndex = IndexOfNextBody(last, voterIndex);
+        var deciderIndex = RemainsDecider(last, voterIndex) ? voterIndex : IndexOfDecider(last?.Grade, nextIndex);
+        var decider = Named[deciderIndex];
+        var proposer = Named.Take(deciderIndex).Skip(nextIndex).LastOrDefault(named => named.CanPropose(last?.Grade));
+        return WithProposer(proposer) with
+        {
+            Decider = decider.Organisation,
+            DeciderBody = decider.Body,
+            DeciderRule = decider.Rule,
+        };
+    }
+
+    private Competence WithProposer(CompetentBody? proposer) =>
+        this with
         {
             Proposer = proposer?.Organisation,
             ProposerBody = proposer?.Body,
             ProposerRule = proposer?.Rule,
-            Decider = Named[decider].Organisation,
-            DeciderBody = Named[decider].Body,
-            DeciderRule = Named[decider].Rule,
         };
+
+    private int IndexOfVoter(LastBallot last) =>
+        Array.FindIndex(Named.ToArray(), named =>
+            named.Organisation == last.Organisation && (last.Body is null || named.Body == last.Body)
+        );
+
+    /// <summary>Whether the voting body has decided, and this row allows its decision.</summary>
+    private bool RemainsDecider(LastBallot? last, int voterIndex)
+    {
+        if (last is not { IsDecided: true } || voterIndex == NotNamed)
+            return false;
+        var voter = Named[voterIndex];
+        return last.Grade is null ? voter.DecidesAny : CanDecide(voter, last.Grade);
+    }
+
+    /// <summary>Returns the lowest body that can still be asked.</summary>
+    private int IndexOfNextBody(LastBallot? last, int voterIndex)
+    {
+        if (last is null)
+            return 0;
+        // an organisation that took the case itself is asked first; a body that has voted is not asked again
+        var index = last.Body is null ? voterIndex : voterIndex + 1;
+        // a case that has gone up does not come back to the cell, even if the row does not name the level that has it
+        var lowestIndex = Named[0].Body == Bodies.CellMeeting ? 1 : 0;
+        return Math.Max(index, lowestIndex);
+    }
+
+    /// <summary>Returns the first competent body from an index on, or else the highest competent one, or else the highest.</summary>
+    private int IndexOfDecider(string? grade, int fromIndex)
+    {
+        var allIndexes = Enumerable.Range(0, Named.Length);
+        int[] competent = [.. allIndexes.Where(index => CanDecide(Named[index], grade))];
+        if (competent.Length == 0)
+            competent = [.. allIndexes.Where(index => Named[index].DecidesAny)];
+        var highest = competent.LastOrDefault(Named.Length - 1);
+        return competent.FirstOrDefault(index => index >= fromIndex, highest);
     }
 
     /// <summary>
     /// Checks whether a body may decide a grade. Without a grade, the body must be able to end the matter: it may decide that no grade
     /// applies, or it may decide all grades that the row lists.
     /// </summary>
-    private bool CanDecide(CompetentBody body, string? grade) =>
-        grade is not null
-            ? body.May.PowerFor(grade) == Power.Decide
-            : body.May.PowerFor(Grade.None) == Power.Decide
-                || body.May.WithAll is null
-                    && Named
-                        .SelectMany(named => named.May.ByGrade.Keys)
-                        .All(listedGrade => body.May.PowerFor(listedGrade) == Power.Decide);
+    private bool CanDecide(CompetentBody body, string? grade)
+    {
+        if (grade is not null)
+            return body.Decides(grade);
+        var listedGrades = Named.SelectMany(named => named.May.ByGrade.Keys);
+        return body.Decides(Grade.None) || (body.May.WithAll is null && listedGrades.All(body.Decides));
+    }
 
     /// <summary>Returns a sentence that names the competent body on that day and the legal basis, for a user who chose another body.</summary>
     internal Text Describe(DateOnly on, OrganisationDirectory organisations) =>
@@ -147,8 +159,11 @@ public sealed record CompetentBody(OrganisationId Organisation, string Body, str
 {
     internal bool DecidesAny => May.WithAll == Power.Decide || May.ByGrade.ContainsValue(Power.Decide);
 
-    /// <summary>True for a committee, which can propose between the cell and the decider. A commission cannot.</summary>
-    internal bool IsCommittee => Body is Bodies.FullCommittee or Bodies.StandingCommittee;
+    internal bool Decides(string grade) => May.PowerFor(grade) == Power.Decide;
+
+    /// <summary>A committee can propose between the cell and the decider, if the grade is on its ballot. A commission cannot.</summary>
+    internal bool CanPropose(string? grade) =>
+        Body is Bodies.FullCommittee or Bodies.StandingCommittee && (grade is null || May.PowerFor(grade) is not null);
 
     internal bool Is(OrganisationId organisation, string body) => (Organisation, Body) == (organisation, body);
 }

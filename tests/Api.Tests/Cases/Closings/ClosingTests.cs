@@ -82,7 +82,7 @@ public abstract class ClosingTests(AHost host)
         (await OfferAsync(officerBelow)).ShouldBeNull();
         await host.TryAsync(officerBelow, UndoOf(closing), new { }).ProblemAsync(403, "not-allowed");
         (await OfferAsync(Province)).ShouldBe(closing.Text("id"));
-        await host.UndoAsync(closing, onlyCase: wanted);
+        await host.UndoAsync(closing, only: wanted);
 
         var details = await host.GetAsync(Province, $"/api/closings/{closing.Text("id")}");
         (details.GetProperty("closing").Id("count"), details.Id("stillClosed")).ShouldBe((2, 1));

@@ -53,7 +53,7 @@ public sealed class StaleCaseTests(StaleCaseTests.Host host) : IClassFixture<Sta
         ).ShouldBe(1);
 
         // the time for entering January is over, and the cell gets some days again
-        await host.UndoAsync(mistakes, onlyCase: meeting);
+        await host.UndoAsync(mistakes, only: meeting);
         await host.MoveClockAsync("2026-02-13");
         (await host.CaseAsync(meeting)).Text("state").ShouldBe("running");
         await host.ShouldVerifyAsync();

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Cases.Guards;
 using Procedures.Api.Application.Papers.Signing;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Papers.Signing;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Issuing;
