@@ -112,7 +112,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
         var hasCommonOptions = field.OptionsFrom is null || RuleChoices.RuleOf(field.OptionsFrom) is not null;
         return field.Type switch
         {
-            { Kind.IsNumeric: true } => ReportType.Number,
+            FieldType.Number or FieldType.Money => ReportType.Number,
             FieldType.Date => ReportType.Date,
             FieldType.YesNo or FieldType.Organisation => ReportType.Choice,
             FieldType.Choice => hasCommonOptions ? ReportType.Choice : null,
