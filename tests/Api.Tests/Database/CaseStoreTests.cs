@@ -1116,6 +1116,24 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         ).ShouldBeOfType<UploadResult.WrongType>();
     }
 
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public async Task Deleting_an_upload_removes_its_content_unless_a_step_has_linked_it(bool isLinked, int partsLeft)
+    {
+        using var content = new MemoryStream("%PDF-1.7 "u8.ToArray());
+        var saved = await store.Get<FileStore>().SaveAsync(content, "đơn.pdf", Secretary.Person!.Value, 1000);
+        var id = saved.ShouldBeOfType<UploadResult.Saved>().File.Id;
+        var form = new { reason = "Việc nhà", scan = new[] { id } };
+        if (isLinked)
+            await store.CompleteAsync(await store.OpenAsync(), "request", "accept", Secretary, form);
+
+        await store.Get<IDatabase>().WriteAsync(FileStore.BuildDeleteCalls(id));
+
+        var parts = new Statement("select 1 from file_parts where file_id = $1:text").With(id);
+        (await store.Get<IStore>().ListAsync(parts, row => row.Int(0))).Count.ShouldBe(partsLeft);
+    }
+
     [Fact]
     public async Task Another_host_sees_what_changed_from_the_next_step_on()
     {
